@@ -2,6 +2,7 @@ package org.tarndb.snapshots.iceberg;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,8 +20,8 @@ import org.apache.iceberg.types.Type;
 import org.apache.iceberg.util.BinaryUtil;
 import org.apache.iceberg.util.UnicodeUtil;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.parquet.ColumnSummary;
 import org.tarndb.snapshots.parquet.FileSummary;
+import org.tarndb.snapshots.parquet.FileSummary.ColumnSummary;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.type.Values;
 
@@ -31,6 +32,7 @@ import org.tarndb.storage.type.Values;
  * the Iceberg library does not order them bytewise. Decimals stored as text have none either.
  */
 public final class IcebergFiles {
+
     private static final int BOUND_LENGTH = 16;
     private static final int NANOS_PER_MICRO = 1000;
 
@@ -98,8 +100,7 @@ public final class IcebergFiles {
     /** Converts a bound to Iceberg's representation, or returns null if the type has no bounds. */
     private static @Nullable Object bound(FileColumn column, Object value, boolean upper, int length) {
         return switch (column.fileType()) {
-            case BOOLEAN, DECIMAL, INTEGER, DATE, BIGINT, TIMESTAMP, TIME, INSTANT ->
-                IcebergValues.toIcebergValue(column, value);
+            case BOOLEAN, DECIMAL, INTEGER, DATE, BIGINT, TIMESTAMP, TIME, INSTANT -> toIcebergValue(column, value);
             case FLOAT -> (float) widenZero((Double) value, upper);
             case DOUBLE -> widenZero((Double) value, upper);
             case STRING ->
@@ -139,6 +140,23 @@ public final class IcebergFiles {
             case INSTANT -> Values.toLocalDateTime((Long) value).atOffset(ZoneOffset.UTC);
             case STRING -> value.toString();
             default -> null;
+        };
+    }
+
+    /** Converts a value to the representation that Iceberg uses in transforms and bounds. */
+    public static @Nullable Object toIcebergValue(FileColumn column, @Nullable Object value) {
+        if (value == null) {
+            return null;
+        }
+        return switch (column.fileType()) {
+            case BOOLEAN, BIGINT, TIMESTAMP, DOUBLE, STRING, UUID -> value;
+            case INTEGER, DATE -> Math.toIntExact((Long) value);
+            case FLOAT -> (float) (double) (Double) value;
+            case DECIMAL -> ((BigDecimal) value).setScale(column.sqlType().scale());
+            case DECIMAL_TEXT -> ((BigDecimal) value).toPlainString();
+            case BINARY -> ByteBuffer.wrap((byte[]) value);
+            case TIME -> (Long) value / NANOS_PER_MICRO;
+            case INSTANT -> Values.toMicros(((OffsetDateTime) value).toInstant());
         };
     }
 }

@@ -3,7 +3,10 @@ package org.tarndb.snapshots.iceberg;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -15,9 +18,13 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Conversion between file schemas and Iceberg schemas. Each field's comment stores the exact SQL type. */
 public final class IcebergSchemas {
+    private static final Pattern SQL_TYPE =
+            Pattern.compile("([A-Z ]+?)(?:\\(([0-9]{1,10})(?:, ([0-9]{1,10}))?\\))?( WITH TIME ZONE)?");
+
     private static final String OFFSET_DOC = "seconds east of UTC, of the TIMESTAMP WITH TIME ZONE before it";
     private static final String ROW_ID_DOC = "row id: the table has no primary key";
 
@@ -86,7 +93,7 @@ public final class IcebergSchemas {
         String comment = field.doc() == null ? "" : field.doc();
         Role role = comment.equals(OFFSET_DOC) ? Role.OFFSET : comment.equals(ROW_ID_DOC) ? Role.ROW_ID : Role.VALUE;
         SqlType plain = plainType(field);
-        SqlType type = SqlTypeText.parseSqlType(comment).orElse(plain);
+        SqlType type = parseSqlType(comment).orElse(plain);
         FileColumn column =
                 new FileColumn(field.fieldId(), field.name(), role, type, FileType.of(type), field.isRequired());
         // Ignore a comment that contradicts the field type: another program may have edited it.
@@ -119,5 +126,31 @@ public final class IcebergSchemas {
                                 "column \"" + field.name() + "\" has unsupported Iceberg type " + field.type())
                         .withHint("Remove the column with a tool that can rewrite Iceberg tables.");
         };
+    }
+
+    /** Parses the output of {@link SqlType#toString}. Returns empty for any other text. */
+    private static Optional<SqlType> parseSqlType(String text) {
+        Matcher matcher = SQL_TYPE.matcher(text);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        String name = matcher.group(4) == null ? matcher.group(1) : matcher.group(1) + matcher.group(4);
+        for (TypeKind kind : TypeKind.values()) {
+            if (kind != TypeKind.NULL && kind.sqlName().equals(name)) {
+                return sqlType(kind, matcher.group(2), matcher.group(3));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<SqlType> sqlType(TypeKind kind, String precision, String scale) {
+        try {
+            return Optional.of(new SqlType(
+                    kind,
+                    precision == null ? SqlType.UNSPECIFIED : Integer.parseInt(precision),
+                    scale == null ? 0 : Integer.parseInt(scale)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -27,7 +27,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
     private final ManifestLog log;
     private final CommitAuthority authority;
     private final IcebergLocations locations;
-    private final OutcomeVerifier verification;
+    private final OutcomeVerifier verifier;
 
     /**
      * Creates an adapter for a manifest log.
@@ -41,7 +41,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
         this.log = log;
         this.authority = authority;
         this.locations = new IcebergLocations(objects);
-        this.verification = new OutcomeVerifier(log, env);
+        this.verifier = new OutcomeVerifier(log, env);
     }
 
     /** Creates a log whose commits are arbitrated by a manifest store. The caller must close both stores. */
@@ -126,7 +126,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
     /** Resolves an undecided attempt. If verification fails, the outcome remains unknown. */
     private Outcome verify(List<ManifestDraft> drafts, PutResult.Undecided undecided) {
         try {
-            return verification.verify(drafts, undecided) instanceof PutResult.Committed
+            return verifier.verify(drafts, undecided) instanceof PutResult.Committed
                     ? new Outcome.Committed()
                     : new Outcome.Conflict();
         } catch (TarnException e) {

@@ -1,10 +1,13 @@
 package org.tarndb.snapshots.iceberg;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.iceberg.LocationProviders;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableOperations;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
@@ -14,6 +17,7 @@ import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.iceberg.MetadataLog.Outcome;
 import org.tarndb.snapshots.iceberg.MetadataLog.Version;
 import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -191,5 +195,35 @@ public final class PublishedTableOperations implements TableOperations {
     public LocationProvider locationProvider() {
         TableMetadata current = current();
         return LocationProviders.locationsFor(location(), current == null ? Map.of() : current.properties());
+    }
+
+    /**
+     * The JSON codec for table metadata. It adds a checksum field, which other Iceberg writers drop when they write the
+     * next version.
+     */
+    private static final class MetadataJson {
+        private static final EmbeddedChecksum CHECKSUM = new EmbeddedChecksum(1, "\"tarn-crc32c\":\"", "\",");
+
+        private MetadataJson() {}
+
+        static byte[] write(TableMetadata metadata) {
+            return CHECKSUM.addTo(TableMetadataParser.toJson(metadata).getBytes(UTF_8));
+        }
+
+        /**
+         * Verifies and parses metadata.
+         *
+         * @throws TarnException SNAPSHOT_CORRUPTED if either step fails
+         */
+        static TableMetadata read(String location, byte[] json) {
+            if (CHECKSUM.isCorrupted(json)) {
+                throw StoreErrors.corrupted(location, "checksum mismatch", null);
+            }
+            try {
+                return TableMetadataParser.fromJson(location, new String(json, UTF_8));
+            } catch (RuntimeException e) { // the parser throws various exception types
+                throw StoreErrors.corrupted(location, "invalid Iceberg metadata: " + e.getMessage(), e);
+            }
+        }
     }
 }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.ManifestContent;
@@ -15,6 +18,7 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotSummary;
 import org.apache.iceberg.exceptions.RuntimeIOException;
 import org.apache.iceberg.io.FileIO;
+import org.apache.iceberg.util.ThreadPools;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.TarnException;
@@ -27,6 +31,9 @@ import org.tarndb.storage.error.TarnException;
  * sizes in the list.
  */
 public final class SnapshotManifests {
+    /** The number of manifests that can be read within about one of Iceberg's polling intervals. */
+    private static final int MAX_DIRECT_MANIFESTS = 8;
+
     private SnapshotManifests() {}
 
     /**
@@ -83,5 +90,44 @@ public final class SnapshotManifests {
 
     private static long count(@Nullable Integer files) {
         return files == null ? 0 : files;
+    }
+
+    /**
+     * Returns the executor for reading manifests. Iceberg polls its worker pool every 10 ms, which would dominate a
+     * small run, so a few manifests are read in the calling thread.
+     */
+    public static ExecutorService executorFor(List<ManifestFile> manifests) {
+        return manifests.size() <= MAX_DIRECT_MANIFESTS ? new DirectExecutor() : ThreadPools.getWorkerPool();
+    }
+
+    /** An executor that runs tasks in the calling thread and needs no shutdown. */
+    private static final class DirectExecutor extends AbstractExecutorService {
+        @Override
+        public void execute(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public void shutdown() {}
+
+        @Override
+        public List<Runnable> shutdownNow() {
+            return List.of();
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return false;
+        }
+
+        @Override
+        public boolean isTerminated() {
+            return false;
+        }
+
+        @Override
+        public boolean awaitTermination(long timeout, TimeUnit unit) {
+            return true;
+        }
     }
 }

@@ -3,18 +3,25 @@ package org.tarndb.snapshots.layout;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.iceberg.NullOrder;
 import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.ReplaceSortOrder;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.SortDirection;
+import org.apache.iceberg.SortField;
 import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.UpdatePartitionSpec;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.expressions.Term;
+import org.apache.iceberg.transforms.Transforms;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -140,6 +147,83 @@ public final class FileLayout {
                                         + table.location() + "\"")
                         .withHint("Rename the column, or publish the table to another location.");
             }
+        }
+    }
+
+    /** A partition field: a source column and a transform in Iceberg notation. */
+    record PartitionColumn(FileColumn column, String transform) {
+        /**
+         * Returns the field name. It ends with the column's field ID to avoid clashing with a column name, which would make
+         * the metadata unreadable. Fields of earlier specs cannot be renamed later.
+         */
+        String name() {
+            String suffix = transform.replace('[', '_').replace("]", "");
+            return column.name() + "_" + suffix + "_" + column.fieldId();
+        }
+
+        Term term() {
+            return Expressions.transform(column.name(), Transforms.fromString(transform));
+        }
+
+        boolean isIn(Iterable<PartitionField> fields) {
+            for (PartitionField field : fields) {
+                if (isSame(field)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        boolean isSame(PartitionField field) {
+            return field.sourceId() == column.fieldId()
+                    && field.transform().toString().equals(transform);
+        }
+
+        /** Returns whether the fields are duplicates. Iceberg allows only one time transform per column. */
+        boolean isRedundantTo(PartitionColumn other) {
+            return column.equals(other.column)
+                    && (transform.equals(other.transform) || (isTimeTransform() && other.isTimeTransform()));
+        }
+
+        private boolean isTimeTransform() {
+            return switch (transform) {
+                case "year", "month", "day", "hour" -> true;
+                default -> false;
+            };
+        }
+    }
+
+    /**
+     * A column of a sort order.
+     *
+     * @param position the column's position in the file schema
+     */
+    record SortColumn(FileColumn column, int position, boolean descending, boolean nullsFirst) {
+        KeyPart part() {
+            return new KeyPart(column.sqlType(), true, descending, nullsFirst);
+        }
+
+        SortDirection direction() {
+            return descending ? SortDirection.DESC : SortDirection.ASC;
+        }
+
+        NullOrder nulls() {
+            return nullsFirst ? NullOrder.NULLS_FIRST : NullOrder.NULLS_LAST;
+        }
+
+        void addTo(ReplaceSortOrder order) {
+            if (descending) {
+                order.desc(column.name(), nulls());
+            } else {
+                order.asc(column.name(), nulls());
+            }
+        }
+
+        boolean isSame(SortField field) {
+            return field.sourceId() == column.fieldId()
+                    && field.transform().isIdentity()
+                    && field.direction() == direction()
+                    && field.nullOrder() == nulls();
         }
     }
 }

@@ -7,6 +7,7 @@ import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.layout.FileLayout.SortColumn;
 import org.tarndb.storage.codec.KeyWriter;
 
 /**

@@ -32,9 +32,9 @@ public final class ExternalManifestLog implements ManifestLog {
     /** Creates a log. The caller remains responsible for closing the store. */
     public ExternalManifestLog(ExternalManifestStore store, Entropy entropy, ProtocolListener listener) {
         this.rows = new ManifestRows(store);
-        ManifestFinalizer finisher = new ManifestFinalizer(rows, listener);
-        this.resolver = new ManifestResolver(rows, finisher, listener);
-        this.writer = new ManifestWriter(rows, resolver, finisher, entropy);
+        ManifestFinalizer finalizer = new ManifestFinalizer(rows, listener);
+        this.resolver = new ManifestResolver(rows, finalizer, listener);
+        this.writer = new ManifestWriter(rows, resolver, finalizer, entropy);
     }
 
     @Override

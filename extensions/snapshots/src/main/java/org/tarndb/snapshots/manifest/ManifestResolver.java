@@ -15,12 +15,12 @@ final class ManifestResolver {
     private static final int MAX_ATTEMPTS = 5;
 
     private final ManifestRows rows;
-    private final ManifestFinalizer finisher;
+    private final ManifestFinalizer finalizer;
     private final ProtocolListener listener;
 
-    ManifestResolver(ManifestRows rows, ManifestFinalizer finisher, ProtocolListener listener) {
+    ManifestResolver(ManifestRows rows, ManifestFinalizer finalizer, ProtocolListener listener) {
         this.rows = rows;
-        this.finisher = finisher;
+        this.finalizer = finalizer;
         this.listener = listener;
     }
 
@@ -80,7 +80,7 @@ final class ManifestResolver {
         Optional<byte[]> content = ManifestObjects.get(table, row.path());
         content.ifPresent(bytes ->
                 ManifestObjects.checkContent(table, row.version(), row.path(), bytes, row.sizeBytes(), row.sha256()));
-        return content.map(bytes -> finisher.finish(table, row, bytes));
+        return content.map(bytes -> finalizer.finish(table, row, bytes));
     }
 
     /** Finds the row's final object, falling back to the same version under another naming scheme. */
@@ -105,7 +105,7 @@ final class ManifestResolver {
             throw ProtocolErrors.notFound(table, row.version(), path);
         }
         ManifestLocation location = found.get();
-        finisher.updateRow(
+        finalizer.updateRow(
                 table,
                 row,
                 new ManifestRow(row.base(), row.version(), location.path(), location.sizeBytes(), row.sha256()));

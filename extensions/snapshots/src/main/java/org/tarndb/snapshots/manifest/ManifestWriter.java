@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
@@ -20,13 +21,13 @@ import org.tarndb.storage.error.TarnException;
 final class ManifestWriter {
     private final ManifestRows rows;
     private final ManifestResolver resolver;
-    private final ManifestFinalizer finisher;
+    private final ManifestFinalizer finalizer;
     private final Entropy entropy;
 
-    ManifestWriter(ManifestRows rows, ManifestResolver resolver, ManifestFinalizer finisher, Entropy entropy) {
+    ManifestWriter(ManifestRows rows, ManifestResolver resolver, ManifestFinalizer finalizer, Entropy entropy) {
         this.rows = rows;
         this.resolver = resolver;
-        this.finisher = finisher;
+        this.finalizer = finalizer;
         this.entropy = entropy;
     }
 
@@ -126,7 +127,7 @@ final class ManifestWriter {
         List<ManifestLocation> locations = new ArrayList<>();
         for (StagedDraft entry : staged) {
             try {
-                locations.add(finisher.finish(
+                locations.add(finalizer.finish(
                         entry.table(), entry.row(), entry.draft().content()));
             } catch (TarnException e) {
                 if (e.code() == ErrorCode.SNAPSHOT_CORRUPTED) {
@@ -138,7 +139,7 @@ final class ManifestWriter {
         for (StagedDraft entry : staged) {
             String hint = entry.table().naming().hintPath().orElse(null);
             byte[] text = Long.toString(entry.draft().version()).getBytes(US_ASCII);
-            finisher.writeHint(entry.table(), entry.draft().version(), hint, text);
+            finalizer.writeHint(entry.table(), entry.draft().version(), hint, text);
         }
         return new PutResult.Committed(locations);
     }
@@ -210,7 +211,66 @@ final class ManifestWriter {
 
     private void discard(List<StagedDraft> staged) {
         for (StagedDraft entry : staged) {
-            finisher.deleteStaging(entry.table(), entry.draft().version(), entry.path());
+            finalizer.deleteStaging(entry.table(), entry.draft().version(), entry.path());
+        }
+    }
+
+    /** A draft that has been written to a staging path. */
+    private record StagedDraft(ManifestDraft draft, String path) {
+        /** The owner of the draft's version, according to the manifest store. */
+        enum Ownership {
+            /** The version has no row. */
+            ABSENT,
+            /** The row belongs, or may belong, to this draft. */
+            POSSIBLY_OWN,
+            /** The row belongs to another writer. */
+            OTHER_WRITER
+        }
+
+        static StagedDraft of(ManifestDraft draft, UUID unique) {
+            return new StagedDraft(draft, draft.table().naming().stagingPath(draft.version(), unique));
+        }
+
+        ManifestTable table() {
+            return draft.table();
+        }
+
+        ManifestRow row() {
+            return draft.row(path);
+        }
+
+        ManifestClaim claim() {
+            return draft.claim(path);
+        }
+
+        Ownership ownership(Optional<ManifestRow> found) {
+            if (found.isEmpty()) {
+                return Ownership.ABSENT;
+            }
+            ManifestRow row = found.get();
+            if (row.path().equals(path)) {
+                return Ownership.POSSIBLY_OWN;
+            }
+            boolean published = table().naming().schemeOf(row.path()).isPresent();
+            // All writers share the final path, so only the hash identifies the owner.
+            boolean mayBeOurs =
+                    published && (row.sha256() == null || row.sha256().equals(draft.sha256()));
+            return mayBeOurs ? Ownership.POSSIBLY_OWN : Ownership.OTHER_WRITER;
+        }
+
+        /** Returns whether the draft directly follows the row, as {@link ManifestClaim} defines it. */
+        boolean follows(Optional<ManifestRow> latest) {
+            ManifestLocation predecessor = draft.predecessor();
+            if (draft.isDetached()) {
+                return true;
+            }
+            if (predecessor == null || latest.isEmpty()) {
+                return predecessor == null && latest.isEmpty();
+            }
+            String expected = predecessor.sha256();
+            String found = latest.get().sha256();
+            return latest.get().version() == predecessor.version()
+                    && (expected == null || found == null || expected.equals(found));
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.snapshots.manifeststore;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
@@ -17,6 +20,10 @@ import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileLease;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A manifest store for processes on one machine, with one file per row at {@code <hash of base>/<version>}.
@@ -240,5 +247,121 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
     private static String directory(String base) {
         return Sha256.of(base) + "/";
+    }
+
+    /** An exclusive lock across threads and processes. Waiters poll with exponential backoff. */
+    private static final class DirectoryLock {
+        private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+        private static final long FIRST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+        private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+        private final Env env;
+        private final Path directory;
+
+        @FunctionalInterface
+        interface Action<T> {
+            T run() throws IOException;
+        }
+
+        DirectoryLock(Env env, Path directory) {
+            this.env = env;
+            this.directory = directory;
+        }
+
+        /**
+         * Runs an action while holding the lock.
+         *
+         * @throws NotWrittenException if the lock cannot be acquired, or if the action throws it
+         */
+        <T> T withLock(Action<T> action) throws IOException {
+            try (FileLease lease = acquire()) {
+                return action.run();
+            } catch (TarnException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        private FileLease acquire() throws NotWrittenException {
+            try {
+                env.files().createDirectories(directory);
+                return await();
+            } catch (TarnException e) {
+                throw new NotWrittenException(String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        private FileLease await() throws NotWrittenException {
+            long deadlineNanos = env.clock().deadlineAfter(TIMEOUT_NANOS);
+            long pauseNanos = FIRST_PAUSE_NANOS;
+            while (true) {
+                try {
+                    return env.files().lock(directory.resolve("lock"), "manifest store writer");
+                } catch (TarnException e) {
+                    if (e.code() != ErrorCode.DATABASE_IN_USE) {
+                        throw e;
+                    }
+                    if (env.clock().nanoTime() - deadlineNanos >= 0) {
+                        throw new NotWrittenException(
+                                "could not lock manifest store \"" + directory + "\" within "
+                                        + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s",
+                                e);
+                    }
+                }
+                env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(pauseNanos));
+                pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+            }
+        }
+    }
+
+    /** The text format of row files: a header line followed by five lines per row. */
+    private static final class RowCodec {
+        private static final String HEADER = "tarn-manifest-rows 1";
+        private static final int LINES = 5;
+
+        private RowCodec() {}
+
+        static byte[] encode(List<ManifestRow> rows) {
+            StringBuilder text = new StringBuilder(HEADER).append('\n');
+            for (ManifestRow row : rows) {
+                String sha256 = row.sha256();
+                text.append(line(row.base()))
+                        .append(Long.toUnsignedString(row.version()))
+                        .append('\n')
+                        .append(line(row.path()))
+                        .append(row.sizeBytes())
+                        .append('\n')
+                        .append(sha256 == null ? "\n" : line(sha256));
+            }
+            return text.toString().getBytes(UTF_8);
+        }
+
+        private static String line(String value) {
+            if (value.indexOf('\n') >= 0) {
+                throw new IllegalArgumentException("location or path contains a line break: " + value);
+            }
+            return value + "\n";
+        }
+
+        /** Parses a row file. {@code name} is used in error messages. */
+        static List<ManifestRow> decode(byte[] bytes, String name) throws IOException {
+            String[] lines = new String(bytes, UTF_8).split("\n", -1); // the last element is empty
+            if (!lines[0].equals(HEADER) || lines.length % LINES != 2) {
+                throw new IOException(name + " is not a valid manifest row file");
+            }
+            List<ManifestRow> rows = new ArrayList<>();
+            try {
+                for (int i = 1; i < lines.length - 1; i += LINES) {
+                    rows.add(new ManifestRow(
+                            lines[i],
+                            Long.parseUnsignedLong(lines[i + 1]),
+                            lines[i + 2],
+                            Long.parseLong(lines[i + 3]),
+                            lines[i + 4].isEmpty() ? null : lines[i + 4]));
+                }
+            } catch (NumberFormatException e) {
+                throw new IOException(name + " is not a valid manifest row file: " + e.getMessage(), e);
+            }
+            return rows;
+        }
     }
 }

@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.manifeststore;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -19,6 +21,8 @@ import org.tarndb.storage.env.Clock;
  * never wait. Thread-safe.
  */
 final class DriverConnections implements ConnectionSource {
+    private static final Logger LOGGER = System.getLogger(DriverConnections.class.getName());
+
     private static final int MAX_IDLE = 4;
     /** Connections idle for longer than this are validated before reuse. */
     private static final long VALIDATE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -47,11 +51,10 @@ final class DriverConnections implements ConnectionSource {
     @Override
     public Connection acquire() throws SQLException {
         for (Idle candidate; (candidate = pollIdle()) != null; ) {
-            if (clock.nanoTime() - candidate.sinceNanos() < VALIDATE_AFTER_NANOS
-                    || Connections.isValid(candidate.connection())) {
+            if (clock.nanoTime() - candidate.sinceNanos() < VALIDATE_AFTER_NANOS || isValid(candidate.connection())) {
                 return candidate.connection();
             }
-            Connections.closeQuietly(candidate.connection());
+            closeQuietly(candidate.connection());
         }
         Connection connection = driver.connect(url, properties);
         if (connection == null) {
@@ -82,7 +85,7 @@ final class DriverConnections implements ConnectionSource {
                 toClose.add(connection);
             }
         }
-        toClose.forEach(Connections::closeQuietly);
+        toClose.forEach(DriverConnections::closeQuietly);
     }
 
     @Override
@@ -93,6 +96,35 @@ final class DriverConnections implements ConnectionSource {
             all = List.copyOf(idle);
             idle.clear();
         }
-        all.forEach(entry -> Connections.closeQuietly(entry.connection()));
+        all.forEach(entry -> closeQuietly(entry.connection()));
+    }
+
+    /** Closes a connection. A failure is only logged because it cannot affect committed work. */
+    static void closeQuietly(Connection connection) {
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, () -> "could not close connection, SQLSTATE " + SqlFailure.state(e));
+        }
+    }
+
+    /** Pings the server with a five-second timeout. */
+    static boolean isValid(Connection connection) {
+        try {
+            return connection.isValid(5);
+        } catch (SQLException e) {
+            return false;
+        }
+    }
+
+    /** Rolls back and returns whether the connection can be reused. */
+    static boolean rollBack(Connection connection) {
+        try {
+            connection.rollback();
+            return true;
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, () -> "could not roll back transaction, SQLSTATE " + SqlFailure.state(e));
+            return false;
+        }
     }
 }

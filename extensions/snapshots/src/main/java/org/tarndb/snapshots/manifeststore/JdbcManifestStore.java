@@ -1,7 +1,10 @@
 package org.tarndb.snapshots.manifeststore;
 
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -9,9 +12,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
+import org.tarndb.snapshots.manifeststore.JdbcTransactions.SqlWork;
 
 /**
  * A manifest store in a SQL database. It is tested with Tarn, H2 and PostgreSQL and uses standard SQL for other
@@ -24,6 +29,7 @@ import org.tarndb.snapshots.manifest.ManifestRow;
  * Thread-safe.
  */
 public final class JdbcManifestStore implements ExternalManifestStore {
+
     private final ConnectionSource connections;
     private final JdbcTransactions transactions;
     private final ManifestSql table;
@@ -55,15 +61,15 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         Properties effective = new Properties();
         properties.stringPropertyNames().forEach(name -> effective.setProperty(name, properties.getProperty(name)));
         SqlDialect.ofUrl(url).setDefaults(effective);
-        SecretRedactor redaction = SecretRedactor.of(url, effective);
+        SecretRedactor redactor = SecretRedactor.of(url, effective);
         ConnectionSource connections;
         try {
             connections = new DriverConnections(url, effective, options.env().clock());
         } catch (SQLException e) {
-            throw new IOException("no JDBC driver found for manifest store " + redaction.redact(url), e);
+            throw new IOException("no JDBC driver found for manifest store " + redactor.redact(url), e);
         }
         try {
-            return open(connections, options, redaction);
+            return open(connections, options, redactor);
         } catch (IOException | RuntimeException e) {
             connections.close();
             throw e;
@@ -71,16 +77,15 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     }
 
     private static JdbcManifestStore open(
-            ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedactor redaction)
+            ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedactor redactor)
             throws IOException {
-        JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redaction);
+        JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redactor);
         SqlDialect dialect = setup.read(
                 "identify the database",
                 connection -> SqlDialect.of(connection.getMetaData().getDatabaseProductName()));
         ManifestSql table = new ManifestSql(options.table(), dialect, options.statementTimeoutSeconds());
-        new ManifestTableSetup(table, dialect, setup, options).run();
-        return new JdbcManifestStore(
-                connections, new JdbcTransactions(connections, dialect, options, redaction), table);
+        setUp(table, dialect, setup, options);
+        return new JdbcManifestStore(connections, new JdbcTransactions(connections, dialect, options, redactor), table);
     }
 
     @Override
@@ -168,5 +173,156 @@ public final class JdbcManifestStore implements ExternalManifestStore {
 
     private static String describe(String base, long version) {
         return "version " + Long.toUnsignedString(version) + " of " + base;
+    }
+
+    /** Validates the database configuration and creates the SQL tables. */
+    static void setUp(
+            ManifestSql table, SqlDialect dialect, JdbcTransactions transactions, JdbcManifestStoreOptions options)
+            throws IOException {
+        Optional<String> problem =
+                transactions.read("initialize storage", connection -> initialize(connection, table, dialect));
+        if (problem.isPresent()) {
+            throw new IOException("cannot use manifest table \"" + options.table() + "\": " + problem.get());
+        }
+    }
+
+    private static Optional<String> initialize(Connection connection, ManifestSql table, SqlDialect dialect)
+            throws SQLException {
+        if (connection.getTransactionIsolation() < Connection.TRANSACTION_READ_COMMITTED) {
+            return Optional.of("isolation level must be at least READ COMMITTED");
+        }
+        String problem = dialect.findUnsafeSetting(connection);
+        if (problem == null) {
+            createIfAbsent(connection, table);
+        }
+        return Optional.ofNullable(problem);
+    }
+
+    /** Creates the tables. A failure is ignored if a concurrent client has created them. */
+    private static void createIfAbsent(Connection connection, ManifestSql table) throws SQLException {
+        if (table.exists(connection)) {
+            return;
+        }
+        SQLException failure = null;
+        for (String definition : table.definitions()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(definition);
+            } catch (SQLException e) {
+                failure = e;
+            }
+        }
+        if (failure != null && !table.exists(connection)) {
+            throw failure;
+        }
+    }
+
+    /** A transaction body that checks claims and inserts their rows. The bases must already be locked. */
+    private static final class Claims implements SqlWork<Boolean> {
+        /** Orders by ascending version so that a claim can follow another in the same batch. */
+        private static final Comparator<ManifestRow> ORDER =
+                Comparator.comparing(ManifestRow::base).thenComparing(ManifestRow::version, Long::compareUnsigned);
+
+        private final ManifestSql table;
+        private final List<ManifestClaim> claims;
+
+        Claims(ManifestSql table, List<ManifestClaim> claims) {
+            this.table = table;
+            this.claims = claims.stream()
+                    .sorted(Comparator.comparing(ManifestClaim::row, ORDER))
+                    .toList();
+            if (claims.isEmpty()) {
+                throw new IllegalArgumentException("at least one claim is required");
+            }
+            for (int i = 1; i < claims.size(); i++) {
+                ManifestRow row = this.claims.get(i).row();
+                if (ORDER.compare(this.claims.get(i - 1).row(), row) == 0) {
+                    throw new IllegalArgumentException("duplicate claim for version "
+                            + Long.toUnsignedString(row.version()) + " of " + row.base());
+                }
+            }
+        }
+
+        SortedSet<String> bases() {
+            SortedSet<String> bases = new TreeSet<>();
+            claims.forEach(claim -> bases.add(claim.row().base()));
+            return bases;
+        }
+
+        @Override
+        public Boolean run(Connection connection) throws SQLException {
+            for (ManifestClaim claim : claims) {
+                if (!holds(connection, claim) || !table.insert(connection, claim.row())) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** Checks the predecessor condition. The insert itself detects a duplicate row. */
+        private boolean holds(Connection connection, ManifestClaim claim) throws SQLException {
+            if (!claim.followsLatest()) {
+                return true;
+            }
+            ManifestRow row = claim.row();
+            Optional<ManifestRow> latest =
+                    table.latest(connection, row.base()).stream().findFirst();
+            return latest.isEmpty()
+                    ? row.version() == 1
+                    : latest.get().version() + 1 == row.version()
+                            && mayBeSame(latest.get().sha256(), claim.predecessorSha256());
+        }
+
+        private static boolean mayBeSame(@Nullable String recorded, @Nullable String expected) {
+            return recorded == null || expected == null || recorded.equals(expected);
+        }
+    }
+
+    /** A transaction body that first locks its bases, in sorted order to avoid deadlocks. Can be rerun. */
+    private static final class LockedWork implements SqlWork<Boolean> {
+        private final ManifestSql table;
+        private final SortedSet<String> bases;
+        private final SqlWork<Boolean> work;
+        private @Nullable String missingBase;
+
+        LockedWork(ManifestSql table, SortedSet<String> bases, SqlWork<Boolean> work) {
+            this.table = table;
+            this.bases = bases;
+            this.work = work;
+        }
+
+        /** Returns the base whose lock row was missing in the last run, or null. */
+        @Nullable
+        String missingBase() {
+            return missingBase;
+        }
+
+        @Override
+        public Boolean run(Connection connection) throws SQLException {
+            missingBase = null;
+            for (String base : bases) {
+                if (!table.lockBase(connection, base)) {
+                    missingBase = base;
+                    return false;
+                }
+            }
+            return work.run(connection);
+        }
+    }
+
+    /** DriverConnections from a user-supplied data source, which is responsible for any pooling. */
+    private record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
+        @Override
+        public Connection acquire() throws SQLException {
+            return dataSource.getConnection();
+        }
+
+        @Override
+        public void release(Connection connection, boolean usable) {
+            DriverConnections.closeQuietly(connection);
+        }
+
+        /** Does nothing, because the user owns the data source. */
+        @Override
+        public void close() {}
     }
 }

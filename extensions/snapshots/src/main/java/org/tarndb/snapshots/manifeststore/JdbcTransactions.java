@@ -19,17 +19,17 @@ final class JdbcTransactions {
     private final ConnectionSource connections;
     private final SqlDialect dialect;
     private final JdbcManifestStoreOptions options;
-    private final SecretRedactor redaction;
+    private final SecretRedactor redactor;
 
     JdbcTransactions(
             ConnectionSource connections,
             SqlDialect dialect,
             JdbcManifestStoreOptions options,
-            SecretRedactor redaction) {
+            SecretRedactor redactor) {
         this.connections = connections;
         this.dialect = dialect;
         this.options = options;
-        this.redaction = redaction;
+        this.redactor = redactor;
     }
 
     /**
@@ -122,7 +122,7 @@ final class JdbcTransactions {
     }
 
     private static boolean rollBackForReuse(Connection connection, @Nullable SQLException failure) {
-        return Connections.rollBack(connection) && (failure == null || !SqlFailure.isConnectionLost(failure));
+        return DriverConnections.rollBack(connection) && (failure == null || !SqlFailure.isConnectionLost(failure));
     }
 
     private void pauseAfter(int attempt) {
@@ -135,9 +135,9 @@ final class JdbcTransactions {
     }
 
     private IOException failed(String operation, String outcome, SQLException e) {
-        SQLException redacted = redaction.redact(e);
+        SQLException redacted = redactor.redact(e);
         return new IOException(
-                redaction.redact("could not " + operation + " in manifest table " + options.table() + outcome
+                redactor.redact("could not " + operation + " in manifest table " + options.table() + outcome
                         + ": SQLSTATE " + SqlFailure.state(e) + ", " + redacted.getMessage()),
                 redacted);
     }
@@ -150,4 +150,10 @@ final class JdbcTransactions {
      */
     private record Outcome(
             boolean committed, boolean commitSent, @Nullable SQLException failure) {}
+
+    /** The body of a transaction, which runs again on each retry. */
+    @FunctionalInterface
+    interface SqlWork<T> {
+        T run(Connection connection) throws SQLException;
+    }
 }

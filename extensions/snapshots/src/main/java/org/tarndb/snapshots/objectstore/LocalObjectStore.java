@@ -1,12 +1,16 @@
 package org.tarndb.snapshots.objectstore;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -30,6 +34,22 @@ import org.tarndb.storage.error.TarnException;
  * <p>Unlike in other stores, the keys "a" and "a/b" cannot coexist.
  */
 public final class LocalObjectStore implements ObjectStore {
+    @FunctionalInterface
+    private interface Action<T> {
+        T run() throws IOException;
+    }
+
+    private static final List<String> REJECTION_REASONS =
+            List.of("read-only file system", "no space left on device", "quota exceeded");
+
+    private static final int BUFFER_BYTES = 1 << 18;
+
+    /** A producer of a file's content. */
+    @FunctionalInterface
+    private interface Content {
+        void writeTo(FileHandle file) throws IOException;
+    }
+
     /** The age at which a temporary file is assumed to belong to a crashed process. */
     private static final Duration ABANDONED_AGE = Duration.ofDays(1);
 
@@ -57,12 +77,12 @@ public final class LocalObjectStore implements ObjectStore {
 
     @Override
     public ObjectInfo putFile(String key, Path file) throws IOException {
-        return replace(key, temporary -> FileCopies.copy(files, file, temporary));
+        return replace(key, temporary -> copy(files, file, temporary));
     }
 
-    private ObjectInfo replace(String key, FileCopies.Content content) throws IOException {
+    private ObjectInfo replace(String key, Content content) throws IOException {
         Path path = pathOf(key);
-        return LocalFailures.asIoException(() -> {
+        return asIoException(() -> {
             rename(writeTemporary(path, content, FileHandle::force), path);
             files.syncDirectory(parent(path));
             return stat(key, path);
@@ -94,12 +114,12 @@ public final class LocalObjectStore implements ObjectStore {
 
         @Override
         public void putFile(String key, Path file) throws IOException {
-            put(key, temporary -> FileCopies.copy(files, file, temporary));
+            put(key, temporary -> copy(files, file, temporary));
         }
 
-        private void put(String key, FileCopies.Content content) throws IOException {
+        private void put(String key, Content content) throws IOException {
             Path path = pathOf(key);
-            LocalFailures.asIoException(() -> {
+            asIoException(() -> {
                 rename(writeTemporary(path, content, file -> {}), path);
                 return unforced.add(path);
             });
@@ -107,7 +127,7 @@ public final class LocalObjectStore implements ObjectStore {
 
         @Override
         public void sync() throws IOException {
-            LocalFailures.asIoException(() -> {
+            asIoException(() -> {
                 Set<Path> directories = new LinkedHashSet<>();
                 for (Path path; (path = unforced.poll()) != null; ) {
                     if (files.exists(path)) { // may have been discarded since the put
@@ -131,7 +151,7 @@ public final class LocalObjectStore implements ObjectStore {
     public Optional<ObjectInfo> putIfAbsent(String key, byte[] content) throws IOException {
         Path path = pathOf(key);
         requireNoDirectory(path);
-        return LocalFailures.asIoException(() -> {
+        return asIoException(() -> {
             Path temporary = writeTemporary(path, file -> file.write(0, content, 0, content.length), FileHandle::force);
             try {
                 boolean created = link(temporary, path);
@@ -152,7 +172,7 @@ public final class LocalObjectStore implements ObjectStore {
         try {
             return files.link(temporary, path);
         } catch (TarnException e) {
-            if (LocalFailures.isDefiniteFailure(e)) {
+            if (isDefiniteFailure(e)) {
                 throw new NotWrittenException(String.valueOf(e.getMessage()), e);
             }
             throw e;
@@ -173,7 +193,7 @@ public final class LocalObjectStore implements ObjectStore {
     }
 
     /** Writes a temporary file. Every failure is definite because the object is not visible yet. */
-    private Path writeTemporary(Path path, FileCopies.Content content, Consumer<FileHandle> beforeClose)
+    private Path writeTemporary(Path path, Content content, Consumer<FileHandle> beforeClose)
             throws NotWrittenException {
         Thread.yield(); // let waiting threads run after the CPU-bound encoding
         Path temporary =
@@ -210,7 +230,7 @@ public final class LocalObjectStore implements ObjectStore {
     @Override
     public Optional<ObjectInfo> head(String key) throws IOException {
         Path path = pathOf(key);
-        return LocalFailures.asIoException(
+        return asIoException(
                 () -> files.status(path).filter(status -> !status.directory()).map(status -> info(key, status)));
     }
 
@@ -247,7 +267,7 @@ public final class LocalObjectStore implements ObjectStore {
             ObjectKeys.check(directory.substring(0, directory.length() - 1));
         }
         List<ObjectInfo> found = new ArrayList<>();
-        return LocalFailures.asIoException(() -> {
+        return asIoException(() -> {
             walk(directory, prefix, found);
             return found;
         });
@@ -282,7 +302,7 @@ public final class LocalObjectStore implements ObjectStore {
     @Override
     public void delete(String key) throws IOException {
         Path path = pathOf(key);
-        LocalFailures.asIoException(() -> {
+        asIoException(() -> {
             if (head(key).isPresent()) {
                 deleteExisting(key, path);
             }
@@ -315,5 +335,72 @@ public final class LocalObjectStore implements ObjectStore {
 
     private static ObjectInfo info(String key, FileStatus status) {
         return new ObjectInfo(key, status.sizeBytes(), status.modified(), null);
+    }
+
+    /** A reader over an open file. Replacing or deleting the object does not affect it. */
+    private static final class LocalObjectReader implements ObjectReader {
+        private final Path path;
+        private final FileHandle file;
+        private final long sizeBytes;
+
+        LocalObjectReader(Path path, FileHandle file) {
+            this.path = path;
+            this.file = file;
+            this.sizeBytes = file.size();
+        }
+
+        @Override
+        public long sizeBytes() {
+            return sizeBytes;
+        }
+
+        @Override
+        public void readFully(long position, byte[] target, int offset, int length) throws IOException {
+            int read = asIoException(() -> file.read(position, target, offset, length));
+            if (read < length) {
+                throw new EOFException("cannot read " + length + " bytes at offset " + position + " of " + path + " ("
+                        + sizeBytes + " bytes)");
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            asIoException(() -> {
+                file.close();
+                return true;
+            });
+        }
+    }
+
+    private static void copy(FileSystem files, Path from, FileHandle to) {
+        byte[] buffer = new byte[BUFFER_BYTES];
+        try (FileHandle source = files.open(from, OpenMode.READ)) {
+            long position = 0;
+            for (int count; (count = source.read(position, buffer, 0, buffer.length)) > 0; position += count) {
+                to.write(position, buffer, 0, count);
+                Thread.yield(); // let waiting threads run; kernel I/O may not be preempted
+            }
+        }
+    }
+
+    /**
+     * Returns whether the operating system rejected a call without any effect (EACCES, EROFS, ENOSPC or EDQUOT). The
+     * JDK has no exception types for the last three, so their English messages are matched. Returns false if in doubt.
+     */
+    private static boolean isDefiniteFailure(TarnException e) {
+        if (!(e.getCause() instanceof FileSystemException failure)) {
+            return false;
+        }
+        String reason = String.valueOf(failure.getReason()).toLowerCase(Locale.ROOT);
+        return failure instanceof AccessDeniedException
+                || REJECTION_REASONS.stream().anyMatch(reason::contains);
+    }
+
+    private static <T> T asIoException(Action<T> action) throws IOException {
+        try {
+            return action.run();
+        } catch (TarnException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

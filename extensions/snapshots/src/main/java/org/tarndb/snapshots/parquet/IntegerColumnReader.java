@@ -44,15 +44,12 @@ public final class IntegerColumnReader implements AutoCloseable {
     private long pageStart;
     /** The file position of the row group's first row. */
     private long groupStart;
-    /** The position of the next page's first row in the row group. */
-    private long nextInGroup;
 
     private IntegerColumnReader(ParquetFile file, PrimitiveType field) {
-        MessageType part = file.projection(field);
+        MessageType projection = file.projection(field);
         this.file = file;
-        this.column = part.getColumns().get(0);
+        this.column = projection.getColumns().get(0);
         this.isLong = field.getPrimitiveTypeName() == PrimitiveTypeName.INT64;
-        file.file().setRequestedSchema(part);
     }
 
     /**
@@ -85,7 +82,7 @@ public final class IntegerColumnReader implements AutoCloseable {
      * Returns whether all values are PLAIN-encoded. RLE and BIT_PACKED refer to levels, which a required column omits.
      */
     private static boolean isPlain(ParquetFile file, PrimitiveType field) {
-        return file.file().getFooter().getBlocks().stream()
+        return file.footer().getBlocks().stream()
                 .flatMap(group -> group.getColumns().stream())
                 .filter(chunk -> chunk.getPath().toDotString().equals(field.getName()))
                 .allMatch(IntegerColumnReader::isPlain);
@@ -160,18 +157,18 @@ public final class IntegerColumnReader implements AutoCloseable {
                 }
             } while (index >= count);
             return true;
-        } catch (IOException | RuntimeException | NoClassDefFoundError e) {
+        } catch (IOException | RuntimeException e) {
             throw file.translate(e);
         }
     }
 
     private boolean nextRowGroup() throws IOException {
-        PageReadStore group = file.file().readNextFilteredRowGroup();
+        PageReadStore group = file.nextRowGroup(file.projection(column.getPrimitiveType()));
         if (group == null) {
             return false;
         }
         groupStart = group.getRowIndexOffset().orElse(0L);
-        nextInGroup = 0;
+
         pages = group.getPageReader(column);
         return true;
     }
@@ -179,13 +176,13 @@ public final class IntegerColumnReader implements AutoCloseable {
     private void load(DataPage page) throws IOException {
         BytesInput bytes = page.accept(new DataPage.Visitor<>() {
             @Override
-            public BytesInput visit(DataPageV1 first) {
-                return first.getBytes();
+            public BytesInput visit(DataPageV1 v1) {
+                return v1.getBytes();
             }
 
             @Override
-            public BytesInput visit(DataPageV2 second) {
-                return second.getData();
+            public BytesInput visit(DataPageV2 v2) {
+                return v2.getData();
             }
         });
         values = bytes.toByteBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
@@ -193,9 +190,7 @@ public final class IntegerColumnReader implements AutoCloseable {
         if (count != page.getValueCount()) {
             throw file.corrupted("page has " + count + " values, expected " + page.getValueCount());
         }
-        long first = page.getFirstRowIndex().orElse(nextInGroup);
-        pageStart = groupStart + first;
-        nextInGroup = first + count;
+        pageStart = groupStart + page.getFirstRowIndex().orElseThrow();
         index = 0;
     }
 

@@ -1,175 +1,324 @@
 package org.tarndb.snapshots.parquet;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.apache.parquet.ParquetReadOptions;
-import org.apache.parquet.PlainReadOptions;
-import org.apache.parquet.filter2.compat.FilterCompat;
-import org.apache.parquet.hadoop.ParquetFileReader;
+import org.apache.parquet.column.ColumnDescriptor;
+import org.apache.parquet.column.page.PageReadStore;
+import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.format.ColumnIndex;
+import org.apache.parquet.format.PageLocation;
+import org.apache.parquet.format.Util;
+import org.apache.parquet.format.converter.ParquetMetadataConverter;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.ColumnPath;
 import org.apache.parquet.hadoop.metadata.ParquetMetadata;
 import org.apache.parquet.io.ParquetDecodingException;
-import org.apache.parquet.io.SeekableInputStream;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.Type;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.ObjectReader;
+import org.tarndb.snapshots.objectstore.StoreErrors;
+import org.tarndb.snapshots.parquet.ColumnPages.Extent;
 import org.tarndb.snapshots.schema.ColumnPredicate;
+import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A data file that is being read.
+ * An open Parquet file with a flat schema, which supplies pruned row groups to Parquet's column decoders.
  *
- * @param name of the file, for messages
- * @param fields of the file by field id
+ * <p>This class replaces {@code ParquetFileReader}, whose options cannot be built without Hadoop on the class path
+ * (apache/parquet-java issue 3780). Not thread-safe.
  */
-record ParquetFile(String name, ParquetFileReader file, Map<Integer, PrimitiveType> fields) {
-    private static final String PATH_OF_HADOOP = "org/apache/hadoop/fs/Path";
-    /** Of no use to anyone: the name of a class and a hash. */
-    private static final Pattern OBJECT_OF_PARQUET = Pattern.compile(" Struct: [\\w.$]+@[0-9a-f]+");
+final class ParquetFile {
+    private static final int MAGIC = 0x31524150; // "PAR1", little-endian
+    /** The footer length and the magic number at the end of the file. */
+    private static final int TRAILER_BYTES = 8;
+    /** Matches the Java identity string that Thrift appends to some messages. */
+    private static final Pattern THRIFT_IDENTITY = Pattern.compile(" Struct: [\\w.$]+@[0-9a-f]+");
 
-    private static final String REMEDY =
-            "; restore the object, read another version, or publish the table to another location";
+    private final String name;
+    private final VerifiedReader reader;
+    private final ParquetMetadata footer;
+    private final Map<Integer, PrimitiveType> fields = new HashMap<>();
+    private final List<RangeFilter> filters = new ArrayList<>();
+    private final Iterator<BlockMetaData> groups;
+    private long nextGroupStart;
 
-    /**
-     * Opens a file.
-     *
-     * @param reader closed with the file, or when this fails
-     * @param columns that are read of it, by field id
-     * @param predicates row groups and pages that they rule out are not read
-     * @throws TarnException SNAPSHOT_CORRUPTED when it is no whole Parquet file, OBJECT_STORE_FAILED
-     */
-    static ParquetFile open(
-            String name, ObjectReader reader, Map<Integer, FileColumn> columns, List<ColumnPredicate> predicates) {
-        try {
-            ObjectInput input = new ObjectInput(name, new VerifiedReader(name, reader));
-            SeekableInputStream stream = input.newStream();
-            ParquetMetadata footer = ParquetFileReader.readFooter(input, options(name, FilterCompat.NOOP), stream);
-            Map<Integer, PrimitiveType> fields =
-                    fieldsById(footer.getFileMetaData().getSchema());
-            checkChunks(footer, input.getLength());
-            checkFields(fields, columns);
-            FilterCompat.Filter filter = ParquetFilters.filter(predicates, fields, columns);
-            return new ParquetFile(
-                    name, ParquetFileReader.open(input, footer, options(name, filter), stream), Map.copyOf(fields));
-        } catch (IOException | RuntimeException | NoClassDefFoundError e) {
-            TarnException failure = translate(name, e);
-            try {
-                reader.close();
-            } catch (IOException closing) {
-                failure.addSuppressed(closing);
+    private ParquetFile(
+            String name, ObjectReader object, Map<Integer, FileColumn> columns, List<ColumnPredicate> predicates)
+            throws IOException {
+        this.name = name;
+        this.reader = new VerifiedReader(name, object);
+        this.footer = readFooter(reader);
+        this.groups = footer.getBlocks().iterator();
+        for (Type field : footer.getFileMetaData().getSchema().getFields()) {
+            if (field.getId() != null && field.isPrimitive()) {
+                fields.put(field.getId().intValue(), field.asPrimitiveType());
             }
-            throw failure;
         }
-    }
-
-    /** Parquet allocates a chunk before it reads it: a damaged length is found here, not by an OutOfMemoryError. */
-    private static void checkChunks(ParquetMetadata footer, long fileBytes) {
-        for (BlockMetaData group : footer.getBlocks()) {
-            for (ColumnChunkMetaData chunk : group.getColumns()) {
-                long start = chunk.getStartingPos();
-                long bytes = chunk.getTotalSize();
-                if (start < 0 || bytes < 0 || bytes > fileBytes || start > fileBytes - bytes) {
-                    throw new ParquetDecodingException("column " + chunk.getPath() + " is said to have " + bytes
-                            + " bytes from " + start + ", of " + fileBytes);
+        for (FileColumn column : columns.values()) {
+            PrimitiveType field = fields.get(column.fieldId());
+            if (field == null) {
+                continue;
+            }
+            if (!ParquetSchemas.isCompatible(field, column)) {
+                throw new ParquetDecodingException(
+                        "column \"" + column.name() + "\" of type " + column.sqlType() + " is stored as " + field);
+            }
+            for (ColumnPredicate predicate : predicates) {
+                if (predicate instanceof Range range && range.fieldId() == column.fieldId()) {
+                    filters.add(RangeFilter.of(range, field, column));
                 }
             }
         }
     }
 
-    private static void checkFields(Map<Integer, PrimitiveType> fields, Map<Integer, FileColumn> columns) {
-        fields.forEach((id, field) -> {
-            FileColumn column = columns.get(id);
-            if (column != null && !ParquetSchemas.isCompatible(field, column)) {
-                throw new ParquetDecodingException(
-                        "column " + column.name() + " of type " + column.sqlType() + " is said to be " + field);
+    /**
+     * Opens a file. Takes ownership of {@code reader}, even on failure.
+     *
+     * @param name the file name for error messages
+     * @param columns the columns that will be read, by field ID
+     * @param predicates used to skip row groups and pages; the caller must still test each row
+     * @throws TarnException SNAPSHOT_CORRUPTED or OBJECT_STORE_FAILED
+     */
+    static ParquetFile open(
+            String name, ObjectReader reader, Map<Integer, FileColumn> columns, List<ColumnPredicate> predicates) {
+        try {
+            return new ParquetFile(name, reader, columns, predicates);
+        } catch (IOException | RuntimeException e) {
+            TarnException failure = translate(name, e);
+            try {
+                reader.close();
+            } catch (IOException closeFailure) {
+                failure.addSuppressed(closeFailure);
             }
-        });
+            throw failure;
+        }
     }
 
-    private static Map<Integer, PrimitiveType> fieldsById(MessageType schema) {
-        Map<Integer, PrimitiveType> fields = new HashMap<>();
-        for (Type field : schema.getFields()) {
-            if (field.getId() != null && field.isPrimitive()) {
-                fields.put(field.getId().intValue(), field.asPrimitiveType());
-            }
+    private static ParquetMetadata readFooter(VerifiedReader reader) throws IOException {
+        long trailerStart = reader.sizeBytes() - TRAILER_BYTES;
+        ByteBuffer trailer =
+                ByteBuffer.wrap(reader.read(trailerStart, TRAILER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+        int length = trailer.getInt();
+        if (trailer.getInt() != MAGIC) {
+            throw new ParquetDecodingException("not a Parquet file");
         }
+        return ColumnPages.CONVERTER.readParquetMetadata(
+                new ByteArrayInputStream(reader.read(trailerStart - length, length)),
+                ParquetMetadataConverter.NO_FILTER);
+    }
+
+    ParquetMetadata footer() {
+        return footer;
+    }
+
+    /** Returns the file's fields by field ID. */
+    Map<Integer, PrimitiveType> fields() {
         return fields;
     }
 
-    private static ParquetReadOptions options(String name, FilterCompat.Filter filter) {
-        return new PlainReadOptions(filter, new ZstdCodec(name));
+    /** Returns a schema that contains only the specified fields. */
+    MessageType projection(Type... selected) {
+        return new MessageType(footer.getFileMetaData().getSchema().getName(), selected);
     }
 
-    /** The part of the file's schema that is to be read, by the name of the whole. */
-    MessageType projection(Type... fields) {
-        return new MessageType(file.getFileMetaData().getSchema().getName(), fields);
+    /** Reads the next row group that may contain matching rows, or returns null at the end of the file. */
+    @Nullable
+    PageReadStore nextRowGroup(MessageType projection) throws IOException {
+        while (groups.hasNext()) {
+            BlockMetaData group = groups.next();
+            long start = nextGroupStart;
+            nextGroupStart += group.getRowCount();
+            BitSet rows = candidateRows(group);
+            if (!rows.isEmpty()) {
+                boolean partial = rows.cardinality() < group.getRowCount();
+                return new RowGroup(start, rows, partial, readColumns(group, projection, rows, partial));
+            }
+        }
+        return null;
     }
 
-    /** The rows of the file, those that are left out or deleted among them. */
-    long rows() {
-        return file.getFooter().getBlocks().stream()
+    /** Returns the rows of a row group that its statistics and column indexes do not exclude. */
+    private BitSet candidateRows(BlockMetaData group) throws IOException {
+        BitSet rows = new BitSet();
+        rows.set(0, Math.toIntExact(group.getRowCount()));
+        for (RangeFilter filter : filters) {
+            ColumnChunkMetaData chunk = chunk(group, filter.field());
+            if (!filter.mayMatch(chunk.getStatistics())) {
+                return new BitSet();
+            }
+            var location = chunk.getColumnIndexReference();
+            if (location == null || chunk.getOffsetIndexReference() == null) {
+                continue;
+            }
+            ColumnIndex index = Util.readColumnIndex(
+                    new ByteArrayInputStream(reader.read(location.getOffset(), location.getLength())));
+            List<Extent> pages = pageExtents(chunk);
+            for (int i = 0; i < pages.size(); i++) {
+                if (!filter.mayMatch(index, i)) {
+                    rows.clear(pages.get(i).firstRow(), pages.get(i).endRow());
+                }
+            }
+        }
+        return rows;
+    }
+
+    private Map<ColumnDescriptor, ColumnPages> readColumns(
+            BlockMetaData group, MessageType projection, BitSet rows, boolean partial) throws IOException {
+        Map<ColumnDescriptor, List<Extent>> extents = new HashMap<>();
+        for (ColumnDescriptor column : projection.getColumns()) {
+            ColumnChunkMetaData chunk = chunk(group, column.getPrimitiveType());
+            extents.put(
+                    column,
+                    partial && chunk.getOffsetIndexReference() != null
+                            ? selectPages(chunk, rows)
+                            : List.of(new Extent(chunk.getStartingPos(), Math.toIntExact(chunk.getTotalSize()), 0, (int)
+                                    group.getRowCount())));
+        }
+        NavigableMap<Long, byte[]> buffers = fetch(extents.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(Extent::offset))
+                .toList());
+        Map<ColumnDescriptor, ColumnPages> columns = new HashMap<>();
+        for (Map.Entry<ColumnDescriptor, List<Extent>> column : extents.entrySet()) {
+            ColumnPages pages =
+                    new ColumnPages(name, chunk(group, column.getKey().getPrimitiveType()));
+            for (Extent extent : column.getValue()) {
+                Map.Entry<Long, byte[]> buffer = Objects.requireNonNull(buffers.floorEntry(extent.offset()));
+                pages.add(buffer.getValue(), (int) (extent.offset() - buffer.getKey()), extent);
+            }
+            columns.put(column.getKey(), pages);
+        }
+        return columns;
+    }
+
+    /** Returns the dictionary page, if any, and the data pages that contain any of the rows. */
+    private List<Extent> selectPages(ColumnChunkMetaData chunk, BitSet rows) throws IOException {
+        List<Extent> pages = pageExtents(chunk);
+        int dictionaryBytes = Math.toIntExact(pages.get(0).offset() - chunk.getStartingPos());
+        pages.removeIf(page -> rows.get(page.firstRow(), page.endRow()).isEmpty());
+        if (dictionaryBytes > 0) {
+            pages.add(0, new Extent(chunk.getStartingPos(), dictionaryBytes, 0, 0));
+        }
+        return pages;
+    }
+
+    /** Returns one extent per data page, from the chunk's offset index. */
+    private List<Extent> pageExtents(ColumnChunkMetaData chunk) throws IOException {
+        var location = chunk.getOffsetIndexReference();
+        List<PageLocation> pages = Util.readOffsetIndex(
+                        new ByteArrayInputStream(reader.read(location.getOffset(), location.getLength())))
+                .getPage_locations();
+        List<Extent> extents = new ArrayList<>();
+        for (int i = 0; i < pages.size(); i++) {
+            PageLocation page = pages.get(i);
+            long endRow = i + 1 < pages.size() ? pages.get(i + 1).getFirst_row_index() : chunk.getValueCount();
+            extents.add(new Extent(
+                    page.getOffset(),
+                    page.getCompressed_page_size(),
+                    Math.toIntExact(page.getFirst_row_index()),
+                    Math.toIntExact(endRow)));
+        }
+        return extents;
+    }
+
+    /** Reads sorted extents, merging adjacent ones into one request. Returns the buffers by file offset. */
+    private NavigableMap<Long, byte[]> fetch(List<Extent> extents) {
+        NavigableMap<Long, byte[]> buffers = new TreeMap<>();
+        int next = 0;
+        while (next < extents.size()) {
+            long start = extents.get(next).offset();
+            long end = start;
+            while (next < extents.size() && extents.get(next).offset() == end) {
+                end += extents.get(next++).length();
+            }
+            buffers.put(start, reader.read(start, Math.toIntExact(end - start)));
+        }
+        return buffers;
+    }
+
+    private static ColumnChunkMetaData chunk(BlockMetaData group, PrimitiveType field) {
+        ColumnPath path = ColumnPath.get(field.getName());
+        return group.getColumns().stream()
+                .filter(chunk -> chunk.getPath().equals(path))
+                .findFirst()
+                .orElseThrow(() -> new ParquetDecodingException("row group lacks column " + path));
+    }
+
+    /** Throws SNAPSHOT_CORRUPTED unless the file has the expected number of rows. */
+    void check(long expectedRows) {
+        long rows = footer.getBlocks().stream()
                 .mapToLong(BlockMetaData::getRowCount)
                 .sum();
-    }
-
-    /** @throws TarnException SNAPSHOT_CORRUPTED when it has another number of rows: not each footer has a checksum */
-    void check(long rows) {
-        if (rows() != rows) {
-            throw corrupted("it has " + rows() + " rows, not " + rows);
+        if (rows != expectedRows) {
+            throw corrupted("expected " + expectedRows + " rows, found " + rows);
         }
     }
 
-    TarnException corrupted(String what) {
-        return translate(name, new ParquetDecodingException(what));
+    TarnException corrupted(String reason) {
+        return StoreErrors.corrupted(name, reason, null);
     }
 
-    /**
-     * What is to be thrown for a failure of reading.
-     *
-     * @param cause not the store's, which is a TarnException already; also a NoClassDefFoundError: for the message of some kinds of damage Parquet asks for Hadoop's Path, a class that
-     *     is not there. Any other one is thrown again.
-     */
-    TarnException translate(Throwable cause) {
+    /** Reports a decoding failure as corruption. Store failures are already TarnExceptions and pass through. */
+    TarnException translate(Exception cause) {
         return translate(name, cause);
     }
 
-    private static TarnException translate(String name, Throwable cause) {
-        if (cause instanceof TarnException known) {
-            return known;
-        }
-        if (cause instanceof NoClassDefFoundError missing) {
-            return damagedWithoutMessage(name, missing);
-        }
-        return new TarnException(
-                ErrorCode.SNAPSHOT_CORRUPTED,
-                "the data file " + name + " is damaged: " + messageOf(cause) + REMEDY,
-                cause);
-    }
-
-    private static String messageOf(Throwable cause) {
-        return OBJECT_OF_PARQUET.matcher(String.valueOf(cause.getMessage())).replaceAll("");
-    }
-
-    private static TarnException damagedWithoutMessage(String name, NoClassDefFoundError missing) {
-        if (!String.valueOf(missing.getMessage()).contains(PATH_OF_HADOOP)) {
-            throw missing;
-        }
-        return new TarnException(
-                ErrorCode.SNAPSHOT_CORRUPTED, "the data file " + name + " is damaged" + REMEDY, missing);
+    private static TarnException translate(String name, Exception cause) {
+        return cause instanceof TarnException error
+                ? error
+                : StoreErrors.corrupted(
+                        name,
+                        THRIFT_IDENTITY
+                                .matcher(String.valueOf(cause.getMessage()))
+                                .replaceAll(""),
+                        cause);
     }
 
     void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            throw translate(e);
+        reader.close();
+    }
+
+    /** The pages read from a row group. If it is {@code partial}, the decoders skip to the selected rows. */
+    private record RowGroup(long start, BitSet rows, boolean partial, Map<ColumnDescriptor, ColumnPages> columns)
+            implements PageReadStore {
+        @Override
+        public PageReader getPageReader(ColumnDescriptor column) {
+            return Objects.requireNonNull(columns.get(column));
+        }
+
+        @Override
+        public long getRowCount() {
+            return rows.cardinality();
+        }
+
+        @Override
+        public Optional<Long> getRowIndexOffset() {
+            return Optional.of(start);
+        }
+
+        @Override
+        public Optional<PrimitiveIterator.OfLong> getRowIndexes() {
+            return partial ? Optional.of(rows.stream().asLongStream().iterator()) : Optional.empty();
         }
     }
 }

@@ -58,7 +58,6 @@ public final class ParquetTableReader implements AutoCloseable {
         this.predicates = predicates.toArray(ColumnPredicate[]::new);
         this.fileColumns = fileColumns;
         this.slots = slots;
-        file.file().setRequestedSchema(fileColumns);
     }
 
     /**
@@ -129,7 +128,7 @@ public final class ParquetTableReader implements AutoCloseable {
                 }
             }
             return false;
-        } catch (IOException | RuntimeException | NoClassDefFoundError e) {
+        } catch (IOException | RuntimeException e) {
             throw file.translate(e);
         }
     }
@@ -149,7 +148,7 @@ public final class ParquetTableReader implements AutoCloseable {
     }
 
     private boolean nextRowGroup() throws IOException {
-        PageReadStore pages = file.file().readNextFilteredRowGroup();
+        PageReadStore pages = file.nextRowGroup(fileColumns);
         if (pages == null) {
             return false;
         }
@@ -159,7 +158,7 @@ public final class ParquetTableReader implements AutoCloseable {
         nextInGroup = 0;
         records = fileColumns.getFieldCount() == 0
                 ? null
-                : new ColumnIOFactory(file.file().getFileMetaData().getCreatedBy())
+                : new ColumnIOFactory(file.footer().getFileMetaData().getCreatedBy())
                         .getColumnIO(fileColumns, fileColumns, true)
                         .getRecordReader(pages, slots);
         return true;

@@ -1,9 +1,11 @@
 package org.tarndb.snapshots.parquet;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,17 +18,25 @@ import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.io.OutputFile;
+import org.apache.parquet.io.api.RecordConsumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.parquet.FileSummary.ColumnSummary;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Values;
 
 /**
  * A writer for one local, Zstandard-compressed Parquet file. It buffers up to one row group plus one page per column.
  * The file is complete, but not synced, after {@link #finish}. Not thread-safe.
  */
 public final class ParquetTableWriter implements AutoCloseable {
+    /** The number of leading rows sampled to choose encodings. */
+    private static final int SAMPLE_ROWS = 4096;
+
+    private static final double MAX_DISTINCT_RATIO = 0.95;
+
     private static final int MAX_ROWS_BETWEEN_SIZE_CHECKS = 1000;
     /** Computing the size is expensive, so it is refreshed only when the row count has grown by 1%. */
     private static final int SIZE_REFRESH_DIVISOR = 100;
@@ -80,7 +90,7 @@ public final class ParquetTableWriter implements AutoCloseable {
         if (delegate == null) {
             sampleRows.add(row);
             sampleBytes += bytesOf(row);
-            if (sampleRows.size() >= DictionaryChoice.SAMPLE_ROWS || sampleBytes >= builder.pageBytes) {
+            if (sampleRows.size() >= SAMPLE_ROWS || sampleBytes >= builder.pageBytes) {
                 begin();
             }
             return;
@@ -183,7 +193,7 @@ public final class ParquetTableWriter implements AutoCloseable {
     }
 
     private static final class Builder extends ParquetWriter.Builder<@Nullable Object[], Builder> {
-        private final String path;
+
         private final List<FileColumn> columns;
         private final Set<String> constants;
         private final int pageBytes;
@@ -192,7 +202,7 @@ public final class ParquetTableWriter implements AutoCloseable {
             super(file);
             this.constants = options.constants();
             this.pageBytes = options.pageBytes();
-            this.path = file.getPath();
+
             this.columns = columns;
         }
 
@@ -200,8 +210,7 @@ public final class ParquetTableWriter implements AutoCloseable {
             for (int i = 0; i < columns.size(); i++) {
                 FileColumn column = columns.get(i);
                 withDictionaryEncoding(
-                        column.name(),
-                        !constants.contains(column.name()) && DictionaryChoice.shouldUseDictionary(sampleRows, i));
+                        column.name(), !constants.contains(column.name()) && shouldUseDictionary(sampleRows, i));
             }
             return this;
         }
@@ -209,7 +218,7 @@ public final class ParquetTableWriter implements AutoCloseable {
         Builder configure(ParquetOptions options, Runnable yieldPoint) {
             options.constants().forEach(column -> withStatisticsEnabled(column, false));
             return withConf(new PlainParquetConfiguration())
-                    .withCodecFactory(new ZstdCodec(path, yieldPoint))
+                    .withCodecFactory(new ZstdCodec(yieldPoint))
                     .withCompressionCodec(CompressionCodecName.ZSTD)
                     .withRowGroupSize((long) options.rowGroupBytes())
                     .withPageSize(options.pageBytes())
@@ -234,6 +243,113 @@ public final class ParquetTableWriter implements AutoCloseable {
         @Override
         protected WriteSupport<@Nullable Object[]> getWriteSupport(ParquetConfiguration configuration) {
             return new RowWriteSupport(columns);
+        }
+    }
+
+    /**
+     * Returns whether the sampled values repeat enough for dictionary encoding. Parquet would reach the same decision,
+     * but only after building the dictionary, which dominates the cost of writing.
+     */
+    private static boolean shouldUseDictionary(List<@Nullable Object[]> rows, int column) {
+        Set<Object> distinct = new HashSet<>();
+        int values = 0;
+        for (@Nullable Object[] row : rows) {
+            Object value = row[column];
+            if (value != null) {
+                values++;
+                distinct.add(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
+            }
+        }
+        return distinct.size() <= MAX_DISTINCT_RATIO * values;
+    }
+
+    /** An accumulator of one column's statistics. */
+    private static final class ColumnStatistics {
+        private final FileColumn column;
+        private long values;
+        private long nulls;
+        private long nans;
+        private @Nullable Object low;
+        private @Nullable Object high;
+
+        ColumnStatistics(FileColumn column) {
+            this.column = column;
+        }
+
+        void add(@Nullable Object value) {
+            values++;
+            if (value == null) {
+                nulls++;
+            } else if (value instanceof Double number && number.isNaN()) {
+                nans++;
+            } else {
+                widen(value);
+            }
+        }
+
+        @SuppressWarnings("ReferenceEquality") // identity only skips a redundant comparison
+        private void widen(Object value) {
+            if (low == null || (value != low && Values.compare(value, low) < 0)) {
+                low = value;
+            }
+            if (high == null || (value != high && Values.compare(value, high) > 0)) {
+                high = value;
+            }
+        }
+
+        ColumnSummary summary(long sizeBytes) {
+            return new ColumnSummary(column, sizeBytes, values, nulls, nans, low, high);
+        }
+    }
+
+    /** An adapter that passes row arrays to Parquet. */
+    private static final class RowWriteSupport extends WriteSupport<@Nullable Object[]> {
+        private final List<FileColumn> columns;
+        private final ValueWriter[] writers;
+        private @Nullable RecordConsumer consumer;
+
+        RowWriteSupport(List<FileColumn> columns) {
+            this.columns = columns;
+            this.writers = columns.stream().map(ValueWriter::of).toArray(ValueWriter[]::new);
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // required override that is never called
+        public WriteContext init(Configuration configuration) {
+            throw TarnException.internal("unexpected Hadoop configuration");
+        }
+
+        @Override
+        public WriteContext init(ParquetConfiguration configuration) {
+            return new WriteContext(
+                    ParquetSchemas.message(columns), Map.of(TailChecksum.KEY, TailChecksum.PLACEHOLDER));
+        }
+
+        @Override
+        public void prepareForWrite(RecordConsumer recordConsumer) {
+            consumer = recordConsumer;
+        }
+
+        @Override
+        public void write(@Nullable Object[] row) {
+            RecordConsumer output = consumer;
+            if (output == null) {
+                throw TarnException.internal("data file is not open");
+            }
+            output.startMessage();
+            for (int i = 0; i < writers.length; i++) {
+                Object value = row[i];
+                if (value != null) {
+                    String name = columns.get(i).name();
+                    output.startField(name, i);
+                    writers[i].write(output, value);
+                    output.endField(name, i);
+                } else if (columns.get(i).isRequired()) {
+                    throw TarnException.internal(
+                            "null value in key column \"" + columns.get(i).name() + "\"");
+                }
+            }
+            output.endMessage();
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.parquet.hadoop.metadata.ParquetMetadata;
-import org.apache.parquet.internal.hadoop.metadata.IndexReference;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.error.TarnException;
 
@@ -36,7 +35,7 @@ final class TailChecksum {
                 .flatMap(group -> group.getColumns().stream())
                 .flatMap(chunk -> Stream.of(chunk.getColumnIndexReference(), chunk.getOffsetIndexReference()))
                 .filter(Objects::nonNull)
-                .mapToLong(IndexReference::getOffset)
+                .mapToLong(index -> index.getOffset())
                 .min()
                 .orElse(0);
     }

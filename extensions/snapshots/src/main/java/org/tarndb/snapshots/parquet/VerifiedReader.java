@@ -11,7 +11,7 @@ import org.tarndb.storage.error.TarnException;
  * A reader that verifies and caches the tail of a data file (its page indexes and footer). Store failures are thrown as
  * {@link TarnException} to distinguish them from the IOExceptions that Parquet throws for corrupted data.
  */
-final class VerifiedReader implements ObjectReader {
+final class VerifiedReader {
     /** The initial read size, which covers the tail of most files. */
     private static final int TAIL_READ_BYTES = 1 << 16;
 
@@ -57,38 +57,41 @@ final class VerifiedReader implements ObjectReader {
         throw new ParquetDecodingException("footer offset is out of range");
     }
 
-    @Override
-    public long sizeBytes() {
+    long sizeBytes() {
         return reader.sizeBytes();
     }
 
-    @Override
-    public void readFully(long position, byte[] target, int offset, int length) {
-        if (position >= tailStart) {
-            System.arraycopy(tail, Math.toIntExact(position - tailStart), target, offset, length);
-        } else {
-            readStored(position, target, offset, length);
+    /** Reads a byte range. It is validated first so that a corrupted length cannot cause a huge allocation. */
+    byte[] read(long position, int length) {
+        if (position < 0 || length < 0 || position > sizeBytes() - length) {
+            throw new ParquetDecodingException(length + " bytes at offset " + position + " exceed the file size");
         }
+        byte[] bytes = new byte[length];
+        if (position >= tailStart) {
+            System.arraycopy(tail, Math.toIntExact(position - tailStart), bytes, 0, length);
+        } else {
+            readStored(position, bytes, 0, length);
+        }
+        return bytes;
     }
 
     private void readStored(long position, byte[] target, int offset, int length) {
         try {
             reader.readFully(position, target, offset, length);
         } catch (IOException e) {
-            throw failed(e);
+            throw ioFailure(e);
         }
     }
 
-    @Override
-    public void close() {
+    void close() {
         try {
             reader.close();
         } catch (IOException e) {
-            throw failed(e);
+            throw ioFailure(e);
         }
     }
 
-    private TarnException failed(IOException cause) {
+    private TarnException ioFailure(IOException cause) {
         return StoreErrors.ioFailure("read data file", name, cause);
     }
 }

@@ -11,10 +11,7 @@ import java.util.List;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.compression.CompressionCodecFactory;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
-import org.apache.parquet.io.ParquetDecodingException;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 /**
  * Zstandard (RFC 8878) page compression, used because Parquet's built-in codecs require Hadoop. Each instance serves
@@ -25,25 +22,18 @@ final class ZstdCodec implements CompressionCodecFactory {
     /** The input size of one compression step, which takes a few hundred microseconds. */
     private static final int PART_BYTES = 1 << 16;
 
-    private final String file;
     private final Runnable yieldPoint;
     private final List<Compressor> compressors = new ArrayList<>();
 
-    ZstdCodec(String file) {
-        this(file, () -> {});
-    }
-
     /** Creates a codec that calls {@code yieldPoint} after each compression step. */
-    ZstdCodec(String file, Runnable yieldPoint) {
-        this.file = file;
+    ZstdCodec(Runnable yieldPoint) {
+
         this.yieldPoint = yieldPoint;
     }
 
     @Override
     public BytesInputCompressor getCompressor(CompressionCodecName name) {
-        if (name != CompressionCodecName.ZSTD) {
-            return new NoCompressor(check(name));
-        }
+
         Compressor compressor = new Compressor(yieldPoint);
         compressors.add(compressor);
         return compressor;
@@ -51,17 +41,7 @@ final class ZstdCodec implements CompressionCodecFactory {
 
     @Override
     public BytesInputDecompressor getDecompressor(CompressionCodecName name) {
-        return name == CompressionCodecName.ZSTD ? new Decompressor() : new NoDecompressor(check(name));
-    }
-
-    private CompressionCodecName check(CompressionCodecName name) {
-        if (name != CompressionCodecName.UNCOMPRESSED) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "the data file " + file + " is compressed with " + name
-                            + "; Tarn reads files that it has published itself, " + "which have ZSTD");
-        }
-        return name;
+        throw new UnsupportedOperationException("this codec is used only for writing");
     }
 
     @Override
@@ -99,21 +79,21 @@ final class ZstdCodec implements CompressionCodecFactory {
 
         /** Returns the context, which is created lazily because it holds native memory. */
         private ZstdCompressCtx context() {
-            ZstdCompressCtx known = context;
-            if (known == null) {
-                known = new ZstdCompressCtx().setLevel(LEVEL);
-                context = known;
+            ZstdCompressCtx current = context;
+            if (current == null) {
+                current = new ZstdCompressCtx().setLevel(LEVEL);
+                context = current;
             }
-            return known;
+            return current;
         }
 
         private ChunkedCompressor parts() {
-            ChunkedCompressor known = parts;
-            if (known == null) {
-                known = new ChunkedCompressor();
-                parts = known;
+            ChunkedCompressor current = parts;
+            if (current == null) {
+                current = new ChunkedCompressor();
+                parts = current;
             }
-            return known;
+            return current;
         }
 
         @Override
@@ -123,10 +103,10 @@ final class ZstdCodec implements CompressionCodecFactory {
 
         @Override
         public void release() {
-            ZstdCompressCtx known = context;
-            if (known != null) {
+            ZstdCompressCtx current = context;
+            if (current != null) {
                 context = null;
-                known.close();
+                current.close();
             }
         }
     }
@@ -172,73 +152,5 @@ final class ZstdCodec implements CompressionCodecFactory {
         byte[] bytes() {
             return buf;
         }
-    }
-
-    private record NoCompressor(CompressionCodecName name) implements BytesInputCompressor {
-        @Override
-        public BytesInput compress(BytesInput bytes) {
-            return bytes;
-        }
-
-        @Override
-        public CompressionCodecName getCodecName() {
-            return name;
-        }
-
-        @Override
-        public void release() {}
-    }
-
-    private static final class Decompressor implements BytesInputDecompressor {
-        private final Page page = new Page();
-
-        @Override
-        public BytesInput decompress(BytesInput bytes, int sizeBytes) throws IOException {
-            page.reset();
-            bytes.writeAllTo(page);
-            return BytesInput.from(decompress(page.bytes(), page.size(), sizeBytes));
-        }
-
-        @Override
-        public void decompress(ByteBuffer from, int compressedBytes, ByteBuffer to, int sizeBytes) throws IOException {
-            byte[] compressed = new byte[compressedBytes];
-            from.get(compressed);
-            to.put(decompress(compressed, compressedBytes, sizeBytes));
-        }
-
-        private static byte[] decompress(byte[] compressed, int compressedBytes, int sizeBytes) {
-            // No checksum covers the page header, so validate its size before allocating.
-            long known = Zstd.getFrameContentSize(compressed, 0, compressedBytes);
-            if (sizeBytes < 0 || (known > 0 && known != sizeBytes)) {
-                throw new ParquetDecodingException("a compressed page has " + known + " bytes, not " + sizeBytes);
-            }
-            byte[] bytes = new byte[sizeBytes];
-            long length = Zstd.decompressByteArray(bytes, 0, sizeBytes, compressed, 0, compressedBytes);
-            if (Zstd.isError(length) || length != sizeBytes) {
-                throw new ParquetDecodingException("a compressed page is damaged: "
-                        + (Zstd.isError(length) ? Zstd.getErrorName(length) : length + " bytes, not " + sizeBytes));
-            }
-            return bytes;
-        }
-
-        @Override
-        public void release() {}
-    }
-
-    private record NoDecompressor(CompressionCodecName name) implements BytesInputDecompressor {
-        @Override
-        public BytesInput decompress(BytesInput bytes, int sizeBytes) {
-            return bytes;
-        }
-
-        @Override
-        public void decompress(ByteBuffer from, int compressedBytes, ByteBuffer to, int sizeBytes) {
-            ByteBuffer part = from.duplicate();
-            part.limit(part.position() + compressedBytes);
-            to.put(part);
-        }
-
-        @Override
-        public void release() {}
     }
 }

@@ -1,20 +1,22 @@
 package org.tarndb.snapshots.provider;
 
-import static org.tarndb.snapshots.provider.IcebergFailures.translate;
+import static org.tarndb.snapshots.iceberg.IcebergErrors.translate;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.format.TableExport;
 import org.tarndb.snapshots.format.TableFormat;
-import org.tarndb.snapshots.format.TableFormats;
 import org.tarndb.snapshots.layout.FileLayout;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestNaming;
@@ -135,7 +137,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     "format \"" + target.format() + "\" does not support options "
                             + new TreeSet<>(options.options().keySet()));
         }
-        return TableFormats.find(target.format());
+        return TableFormat.find(target.format());
     }
 
     private static PublishedTable result(
@@ -182,7 +184,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
 
     private static void checkIsIceberg(SnapshotLocation location) {
         String format = TableLocation.formatOf(location);
-        if (!format.equals(TableFormats.ICEBERG)) {
+        if (!format.equals(TableFormat.ICEBERG)) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "format \"" + format + "\" of table at \"" + location + "\" supports only publishing")
@@ -289,11 +291,58 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             }
             ManifestNaming naming = tableLocation.isIceberg()
                     ? ManifestNaming.ICEBERG_PATHS
-                    : TableFormats.find(tableLocation.format()).naming();
+                    : TableFormat.find(tableLocation.format()).naming();
             try (TableHandle target = TableHandle.openForRead(call, tableLocation, stores(call))) {
                 action.accept(target.manifests(), target.table(tableLocation.prefix(), naming));
             }
             call.cancellation().throwIfCancelled();
+        }
+    }
+
+    /**
+     * A publisher for plugin table formats. Tables are published one at a time from the same database version. After a
+     * failure, earlier tables stay published and a retry completes the rest.
+     */
+    private static final class FormatPublisher {
+        private final TableFormat format;
+        private final StoreCache stores;
+        private final PublishRequest request;
+
+        FormatPublisher(TableFormat format, StoreCache stores, PublishRequest request) {
+            this.format = format;
+            this.stores = stores;
+            this.request = request;
+        }
+
+        /** Publishes each table of the request to the corresponding location. */
+        List<PublishedTable> publish(List<TableLocation> locations) {
+            SnapshotCall call = request.call();
+            // The format may use its own threads, but warnings must be delivered in the calling thread.
+            Queue<String> warnings = new ConcurrentLinkedQueue<>();
+            SnapshotCall collecting = new SnapshotCall(call.env(), warnings::add, call.cancellation());
+            try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
+                return publish(locations, collecting, handle);
+            } finally {
+                warnings.forEach(call.warnings());
+            }
+        }
+
+        private List<PublishedTable> publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle) {
+            UUID id = call.env().entropy().nextUuid();
+            List<PublishedTable> published = new ArrayList<>();
+            for (int i = 0; i < locations.size(); i++) {
+                published.add(format.publish(new TableExport(
+                        call,
+                        request.databaseId(),
+                        id,
+                        locations.size(),
+                        request.version(),
+                        request.tables().get(i),
+                        handle.table(locations.get(i).prefix(), format.naming()),
+                        handle.manifests(),
+                        request.listener())));
+            }
+            return published;
         }
     }
 }

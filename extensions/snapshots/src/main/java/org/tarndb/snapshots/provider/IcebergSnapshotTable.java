@@ -3,6 +3,7 @@ package org.tarndb.snapshots.provider;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.iceberg.IcebergErrors;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.table.IcebergSnapshot;
@@ -81,7 +82,7 @@ final class IcebergSnapshotTable implements SnapshotTable {
 
     /** Translates a failure. A missing file is not corruption if the version has expired since it was opened. */
     private RuntimeException translate(RuntimeException cause) {
-        RuntimeException failure = IcebergFailures.translate(handle.uri(), cause);
+        RuntimeException failure = IcebergErrors.translate(handle.uri(), cause);
         boolean mayHaveExpired = failure instanceof TarnException error && error.code() == ErrorCode.SNAPSHOT_CORRUPTED;
         return mayHaveExpired && hasExpired(failure)
                 ? new TarnException(

@@ -2,19 +2,30 @@ package org.tarndb.snapshots.provider;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.exceptions.NotFoundException;
+import org.apache.iceberg.io.FileIO;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
+import org.tarndb.snapshots.iceberg.SnapshotManifests;
+import org.tarndb.snapshots.manifest.OrphanCollector;
+import org.tarndb.snapshots.provider.TableHandle.WarningFormatter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
@@ -145,6 +156,125 @@ final class SnapshotExpiry {
                 return List.of(); // an earlier run deleted the manifest but not its row
             }
             throw e;
+        }
+    }
+
+    /**
+     * A finder of the files that only expired snapshots use. Each file is listed before the manifest that references it, so
+     * an interrupted deletion can be resumed.
+     */
+    private static final class ExpiredFiles {
+        private final FileIO io;
+        private final Map<Integer, PartitionSpec> specs;
+        private final Map<String, ManifestFile> retained = new LinkedHashMap<>();
+        private final Map<String, ManifestFile> expired = new LinkedHashMap<>();
+
+        private ExpiredFiles(FileIO io, Map<Integer, PartitionSpec> specs) {
+            this.io = io;
+            this.specs = specs;
+        }
+
+        /** Returns the locations used by {@code expired} but not by {@code retained}, in deletion order. */
+        static List<String> of(
+                FileIO io,
+                Map<Integer, PartitionSpec> specs,
+                Collection<Snapshot> expired,
+                Collection<Snapshot> retained) {
+            return expired.isEmpty() ? List.of() : new ExpiredFiles(io, specs).find(expired, retained);
+        }
+
+        private List<String> find(Collection<Snapshot> expiredSnapshots, Collection<Snapshot> retainedSnapshots) {
+            retainedSnapshots.forEach(snapshot ->
+                    SnapshotManifests.of(snapshot, io).forEach(manifest -> retained.put(manifest.path(), manifest)));
+            for (Snapshot snapshot : expiredSnapshots) {
+                manifestsOf(snapshot).forEach(manifest -> expired.put(manifest.path(), manifest));
+            }
+            expired.keySet().removeAll(retained.keySet());
+            Set<String> files = new LinkedHashSet<>();
+            expired.values().forEach(manifest -> files.addAll(filesOf(manifest)));
+            if (!files.isEmpty()) {
+                // A rewritten manifest may still reference these files.
+                retained.values().forEach(manifest -> files(manifest).forEach(files::remove));
+            }
+            files.addAll(expired.keySet());
+            expiredSnapshots.forEach(snapshot -> files.add(snapshot.manifestListLocation()));
+            return List.copyOf(files);
+        }
+
+        private List<ManifestFile> manifestsOf(Snapshot snapshot) {
+            try {
+                return SnapshotManifests.of(snapshot, io);
+            } catch (NotFoundException e) {
+                return List.of(); // an earlier run deleted the list and its manifests
+            }
+        }
+
+        private List<String> filesOf(ManifestFile manifest) {
+            try {
+                return files(manifest);
+            } catch (NotFoundException e) {
+                return List.of(); // an earlier run deleted the manifest and its files
+            }
+        }
+
+        private List<String> files(ManifestFile manifest) {
+            return SnapshotManifests.files(manifest, io, specs);
+        }
+    }
+
+    /** The cleanup of files left behind by runs that crashed or could not delete them. */
+    private static final class OrphanCleanup {
+        private static final String UUID = "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}";
+        /**
+         * Matches the manifests, manifest lists and data files that Tarn writes. Other names and deeper paths may belong to
+         * the user or to another table.
+         */
+        private static final Pattern TARN_FILE = Pattern.compile("metadata/(snap-\\d+-\\d+-" + UUID + "|" + UUID
+                + "-m\\d+)\\.avro" + "|data/" + UUID + "-\\d{5,}-(data|deletes)\\.parquet");
+
+        private final SnapshotCall call;
+        private final TableHandle table;
+
+        OrphanCleanup(SnapshotCall call, TableHandle table) {
+            this.call = call;
+            this.table = table;
+        }
+
+        /** Deletes the orphans and returns their number. */
+        long delete(Duration olderThan) {
+            return new OrphanCollector(table.manifests(), call.env().clock(), new WarningFormatter(call.warnings()))
+                    .collectAll(
+                            table.table(), path -> TARN_FILE.matcher(path).matches(), this::referencedPaths, olderThan)
+                    .size();
+        }
+
+        /** Returns the relative paths of all files reachable from the latest metadata. */
+        private Set<String> referencedPaths() {
+            Set<String> paths = new HashSet<>();
+            PublishedTableOperations operations = table.operations();
+            TableMetadata newest = operations.current();
+            if (newest == null) {
+                throw new TarnException(
+                                ErrorCode.SNAPSHOT_NOT_FOUND,
+                                "table at \"" + table.uri() + "\" was dropped during orphan collection")
+                        .withDetail("No orphan files were deleted.");
+            }
+            ObjectStoreFileIO io = operations.io();
+            int prefixLength = table.location().prefix().length();
+            Consumer<String> add = location -> paths.add(io.key(location).substring(prefixLength));
+            Set<String> visited = new HashSet<>();
+            for (Snapshot snapshot : newest.snapshots()) {
+                add.accept(snapshot.manifestListLocation());
+                for (ManifestFile manifest : SnapshotManifests.of(snapshot, io)) {
+                    if (visited.add(manifest.path())) {
+                        call.cancellation().throwIfCancelled();
+                        add.accept(manifest.path());
+                        SnapshotManifests.files(manifest, io, newest.specsById())
+                                .forEach(add);
+                    }
+                }
+            }
+            return paths;
         }
     }
 }

@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.provider;
 
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.MetadataLog;
 import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
@@ -17,6 +19,10 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.StoreCancellation;
 import org.tarndb.snapshots.objectstore.StoreErrors;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotCall;
 
@@ -163,6 +169,84 @@ final class TableHandle implements AutoCloseable {
                 manifestLease;
                 grace) {
             // Closes every resource even if one of them throws.
+        }
+    }
+
+    /**
+     * A cancellation that fires one second after another, which gives a commit or a cleanup time to finish. Thread-safe.
+     */
+    private static final class GracePeriod implements AutoCloseable {
+        private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+        private final Env env;
+        private final Cancellation source;
+        private final Cancellation delayed = new Cancellation();
+        private final Signal closed = new Signal();
+        private final Cancellation.Registration registration;
+
+        GracePeriod(Env env, Cancellation source) {
+            this.env = env;
+            this.source = source;
+            this.registration = source.onCancel(this::begin);
+        }
+
+        /** Returns the delayed cancellation. */
+        Cancellation cancellation() {
+            return delayed;
+        }
+
+        private void begin() {
+            try {
+                env.threads().start("tarn-cancellation-grace", this::run);
+            } catch (OutOfMemoryError e) {
+                cancel(); // no thread could be started, so skip the delay
+            }
+        }
+
+        private void run() {
+            if (!env.waits().awaitUninterruptibly(closed, env.clock().deadlineAfter(GRACE_NANOS))) {
+                cancel();
+            }
+        }
+
+        private void cancel() {
+            TarnException reason = source.reason();
+            delayed.cancel(
+                    reason != null ? reason : new TarnException(ErrorCode.QUERY_CANCELED, "statement was canceled"));
+        }
+
+        /** Stops the timer without canceling. */
+        @Override
+        public void close() {
+            registration.close();
+            closed.set();
+        }
+    }
+
+    /** A listener that formats non-fatal protocol failures as warning messages. */
+    record WarningFormatter(Consumer<String> sink) implements ProtocolListener {
+        @Override
+        public void warning(ManifestTable table, long version, Step step, TarnException cause) {
+            sink.accept(text(table, version, step) + ": " + cause.primaryMessage());
+        }
+
+        private static String text(ManifestTable table, long version, Step step) {
+            return switch (step) {
+                case UPDATE_ROW ->
+                    "version " + version + " of " + table
+                            + " is published, but its manifest store row could not be updated (the next access repairs it)";
+                case DELETE_STAGING ->
+                    "could not delete staging manifest for version " + version + " of " + table
+                            + " (a later EXPIRE SNAPSHOTS deletes it)";
+                case WRITE_HINT ->
+                    "version " + version + " of " + table
+                            + " is published, but the version hint could not be updated (the next commit rewrites it)";
+                case ADOPT_VERSION ->
+                    "version " + version + " of " + table
+                            + " could not be added to the manifest store (the next read retries)";
+                case COLLECT_ORPHAN ->
+                    "could not delete an orphan file of " + table + " (the next EXPIRE SNAPSHOTS retries)";
+            };
         }
     }
 }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.format.TableFormats;
+import org.tarndb.snapshots.format.TableFormat;
 import org.tarndb.snapshots.iceberg.CommitAuthority;
 import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.snapshots.objectstore.ObjectKeys;
@@ -66,12 +66,12 @@ record TableLocation(
     }
 
     boolean isIceberg() {
-        return format.equals(TableFormats.ICEBERG);
+        return format.equals(TableFormat.ICEBERG);
     }
 
     /** Returns the {@code format} option in lower case, defaulting to Iceberg. */
     static String formatOf(SnapshotLocation location) {
-        return location.options().getOrDefault(FORMAT, TableFormats.ICEBERG).toLowerCase(Locale.ROOT);
+        return location.options().getOrDefault(FORMAT, TableFormat.ICEBERG).toLowerCase(Locale.ROOT);
     }
 
     private static TableLocation of(SnapshotLocation location, URI uri, String rootPath, String name) {

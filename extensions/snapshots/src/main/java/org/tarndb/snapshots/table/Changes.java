@@ -2,6 +2,7 @@ package org.tarndb.snapshots.table;
 
 import java.util.BitSet;
 import java.util.function.BiConsumer;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 
 /** The changes between the previous table snapshot and the version being published. */
 interface Changes {

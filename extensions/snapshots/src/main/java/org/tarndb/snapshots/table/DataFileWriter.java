@@ -19,6 +19,7 @@ import org.tarndb.snapshots.parquet.FileSummary;
 import org.tarndb.snapshots.parquet.ParquetOptions;
 import org.tarndb.snapshots.parquet.ParquetTableWriter;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.table.SnapshotFiles.PositionDeletes;
 import org.tarndb.storage.env.FileSystem;
 
 /**

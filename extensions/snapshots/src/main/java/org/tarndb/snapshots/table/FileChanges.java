@@ -11,6 +11,7 @@ import org.apache.iceberg.util.StructLikeSet;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.PublishResult.Kind;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
@@ -25,7 +26,7 @@ final class FileChanges {
     /** The average number of files per partition that is tolerated without compaction. */
     private static final int FILES_PER_PARTITION = 10;
 
-    private final SourceTable version;
+    private final SourceTable source;
     private final Table iceberg;
     private final SnapshotFiles files;
     private final DataFileWriter fileWriter;
@@ -44,14 +45,14 @@ final class FileChanges {
      * @param output the row writer, which must write to {@code fileWriter}
      */
     FileChanges(
-            SourceTable version,
+            SourceTable source,
             Table iceberg,
             SnapshotFiles files,
             DataFileWriter fileWriter,
             LayoutWriter output,
             PublishOptions options,
             TableProgress progress) {
-        this.version = version;
+        this.source = source;
         this.iceberg = iceberg;
         this.files = files;
         this.fileWriter = fileWriter;
@@ -97,8 +98,8 @@ final class FileChanges {
             removedDeletes.addAll(file.deletes());
         }
         kind = Kind.FULL;
-        output.writeAll(version.rows().size(), action -> {
-            Cursor<byte[]> cursor = version.rows().cursor(KeyRange.all());
+        output.writeAll(source.rows().size(), action -> {
+            Cursor<byte[]> cursor = source.rows().cursor(KeyRange.all());
             while (cursor.next()) {
                 action.accept(cursor.key(), cursor.value());
             }
@@ -111,7 +112,7 @@ final class FileChanges {
             return;
         }
         if (changes.rowsToWrite() + changes.rowsToDelete()
-                > options.rewriteShare() * version.rows().size()) {
+                > options.rewriteShare() * source.rows().size()) {
             replaceAll(published);
             return;
         }
@@ -126,7 +127,7 @@ final class FileChanges {
             throw new TarnException(
                             ErrorCode.SNAPSHOT_CORRUPTED,
                             "published files at \"" + iceberg.location() + "\" do not match table \""
-                                    + version.table().name() + "\"")
+                                    + source.table().name() + "\"")
                     .withDetail("Found " + rowsDeleted + " of " + changes.rowsToDelete() + " changed rows.")
                     .withHint("Publish the table to another location.");
         }
@@ -152,18 +153,18 @@ final class FileChanges {
 
     /** Rewrites the surviving rows of a file. They are unchanged in the table and already in layout order. */
     private void writeLiveRows(LiveFile file, BitSet deleted) {
-        FileSchema schema = version.converter().schema();
+        FileSchema schema = source.converter().schema();
         try (ParquetTableReader reader = files.open(file.data(), schema.keyColumns(), List.of(), schema.columns())) {
             while (reader.next()) {
                 progress.check();
                 if (!deleted.get(Math.toIntExact(reader.position()))) {
-                    byte[] key = version.converter().keyOf(reader.row());
-                    byte[] row = version.rows().get(key);
+                    byte[] key = source.converter().keyOf(reader.row());
+                    byte[] row = source.rows().get(key);
                     if (row == null) {
                         throw new TarnException(
                                 ErrorCode.SNAPSHOT_CORRUPTED,
                                 "file \"" + file.location() + "\" contains unexpected row "
-                                        + version.table().describeKey(key));
+                                        + source.table().describeKey(key));
                     }
                     output.write(key, row);
                 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.RowConverter;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
@@ -38,8 +39,8 @@ final class FileScanChanges implements Changes {
     private final Map<String, BitSet> deletions = new HashMap<>();
     private long toDelete;
 
-    FileScanChanges(SourceTable version, SnapshotFiles files, List<LiveFile> published, TableProgress progress) {
-        this.after = version.rows();
+    FileScanChanges(SourceTable source, SnapshotFiles files, List<LiveFile> published, TableProgress progress) {
+        this.after = source.rows();
         if (after.size() > Integer.MAX_VALUE) {
             throw new TarnException(
                             ErrorCode.LIMIT_EXCEEDED,
@@ -47,7 +48,7 @@ final class FileScanChanges implements Changes {
                     .withHint("Publish the table to another location.");
         }
         this.search = new RowSearch(after);
-        this.rows = version.converter();
+        this.rows = source.converter();
         this.files = files;
         this.progress = progress;
         this.columns = rows.schema().columns();
@@ -140,5 +141,54 @@ final class FileScanChanges implements Changes {
     @Override
     public void addDeletions(LiveFile file, BitSet deleted) {
         deleted.or(deletions.getOrDefault(file.location(), new BitSet()));
+    }
+
+    /** A row lookup optimized for keys that arrive in nearly ascending order. */
+    private static final class RowSearch {
+        /** The number of entries to scan before searching from the root. */
+        private static final int MAX_SCAN = 8;
+
+        private final Tree<byte[]> rows;
+        private final Cursor<byte[]> cursor;
+        private boolean isAtEntry;
+        private long rank = -1;
+
+        RowSearch(Tree<byte[]> rows) {
+            this.rows = rows;
+            this.cursor = rows.cursor(KeyRange.all());
+            next();
+        }
+
+        private void next() {
+            isAtEntry = cursor.next();
+            rank++;
+        }
+
+        /** Returns the row with the key, or null. */
+        byte @Nullable [] find(byte[] key) {
+            for (int i = 0; i < MAX_SCAN && isAtEntry; i++) {
+                int order = compareTo(key);
+                if (order == 0) {
+                    return cursor.value();
+                }
+                if (order > 0) {
+                    break;
+                }
+                next();
+            }
+            cursor.seek(key);
+            isAtEntry = cursor.next();
+            rank = rows.rank(key);
+            return isAtEntry && compareTo(key) == 0 ? cursor.value() : null;
+        }
+
+        private int compareTo(byte[] key) {
+            return Arrays.compareUnsigned(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), key, 0, key.length);
+        }
+
+        /** Returns the zero-based rank of the last row found. */
+        long rank() {
+            return rank;
+        }
     }
 }

@@ -12,6 +12,7 @@ import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.snapshots.schema.FileType;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.TarnException;
 
 /** A cursor over the live rows of a snapshot, with values in their internal representation. Not thread-safe. */

@@ -13,6 +13,7 @@ import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.schema.RowConverter;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 

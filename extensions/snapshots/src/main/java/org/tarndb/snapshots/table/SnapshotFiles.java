@@ -19,7 +19,6 @@ import org.apache.iceberg.Table;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.io.CloseableIterable;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.iceberg.ManifestThreads;
 import org.tarndb.snapshots.iceberg.ObjectStoreFileIO;
 import org.tarndb.snapshots.iceberg.SnapshotManifests;
 import org.tarndb.snapshots.objectstore.ObjectReader;
@@ -29,8 +28,11 @@ import org.tarndb.snapshots.parquet.IntegerColumnReader;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.schema.FileColumn.Role;
+import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** Access to the data files and delete files of a table's snapshots. Thread-safe. */
 final class SnapshotFiles {
@@ -48,7 +50,7 @@ final class SnapshotFiles {
         List<LiveFile> files = new ArrayList<>();
         try (CloseableIterable<FileScanTask> tasks = table.newScan()
                 .useSnapshot(snapshotId)
-                .planWith(ManifestThreads.executorFor(manifests))
+                .planWith(SnapshotManifests.executorFor(manifests))
                 .includeColumnStats()
                 .filter(filter)
                 .planFiles()) {
@@ -61,7 +63,7 @@ final class SnapshotFiles {
 
     /** Returns the executor for scanning the previous snapshot's manifests during a commit. */
     ExecutorService executor(@Nullable Snapshot previous) {
-        return ManifestThreads.executorFor(previous == null ? List.of() : previous.allManifests(io));
+        return SnapshotManifests.executorFor(previous == null ? List.of() : previous.allManifests(io));
     }
 
     String key(String location) {
@@ -152,5 +154,28 @@ final class SnapshotFiles {
         } catch (IOException e) {
             throw StoreErrors.ioFailure("open data file", location, e);
         }
+    }
+
+    /** A data file of a snapshot and the delete files that apply to it. */
+    record LiveFile(DataFile data, List<DeleteFile> deletes) {
+        String location() {
+            return data.location();
+        }
+
+        /** Returns the row count, including deleted rows. */
+        long rows() {
+            return data.recordCount();
+        }
+    }
+
+    /** The schema of a position delete file, with the field IDs reserved by the Iceberg specification. */
+    static final class PositionDeletes {
+        static final FileColumn POSITION =
+                new FileColumn(2147483545, "pos", Role.VALUE, SqlType.BIGINT, FileType.BIGINT, true);
+        static final FileColumn FILE =
+                new FileColumn(2147483546, "file_path", Role.VALUE, SqlType.VARCHAR, FileType.STRING, true);
+        static final List<FileColumn> COLUMNS = List.of(FILE, POSITION);
+
+        private PositionDeletes() {}
     }
 }

@@ -20,6 +20,7 @@ import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 

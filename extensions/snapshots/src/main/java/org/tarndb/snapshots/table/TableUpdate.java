@@ -18,6 +18,7 @@ import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.PublishResult.Kind;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -32,9 +33,9 @@ import org.tarndb.txn.snapshot.PublishPhase;
  */
 final class TableUpdate {
     private final PublishContext context;
-    private final PublishJob publication;
+    private final PublishJob job;
     private final PublishJob.Target target;
-    private final SourceTable version;
+    private final SourceTable source;
     private final FileSchema schema;
     private final PublishedTableOperations operations;
     private final StagedTable staged;
@@ -48,15 +49,14 @@ final class TableUpdate {
 
     private TableUpdate(PublishContext context, PublishJob.Target target, PublishedTableOperations operations) {
         this.context = context;
-        this.publication = context.job();
+        this.job = context.job();
         this.target = target;
         this.operations = operations;
         this.staged = new StagedTable(operations, context.env().entropy());
         this.base = staged.metadata();
-        TableDef table = requireTable(publication, target);
-        this.version =
-                new SourceTable(table, requireVersion(publication, target).rows(), new RowConverter(table));
-        this.schema = version.converter().schema();
+        TableDef table = requireTable(job, target);
+        this.source = new SourceTable(table, requireVersion(job, target).rows(), new RowConverter(table));
+        this.schema = source.converter().schema();
         this.layout = FileLayout.of(target.layout(), table, schema);
         this.files = new SnapshotFiles(context.store(), operations.io());
         this.output = new DataFileWriter(context, operations);
@@ -68,32 +68,32 @@ final class TableUpdate {
         return new TableUpdate(context, target, new PublishedTableOperations(context.store(), log, target.table()));
     }
 
-    private static TableDef requireTable(PublishJob publication, PublishJob.Target target) {
-        TableDef table = publication.version().catalog().table(target.tableId());
+    private static TableDef requireTable(PublishJob job, PublishJob.Target target) {
+        TableDef table = job.version().catalog().table(target.tableId());
         if (table == null) {
-            throw noTable(publication, target);
+            throw noTable(job, target);
         }
         return table;
     }
 
-    private static TableVersion requireVersion(PublishJob publication, PublishJob.Target target) {
-        TableVersion version = publication.version().table(target.tableId());
-        if (version == null) {
-            throw noTable(publication, target);
+    private static TableVersion requireVersion(PublishJob job, PublishJob.Target target) {
+        TableVersion source = job.version().table(target.tableId());
+        if (source == null) {
+            throw noTable(job, target);
         }
-        return version;
+        return source;
     }
 
-    private static TarnException noTable(PublishJob publication, PublishJob.Target target) {
+    private static TarnException noTable(PublishJob job, PublishJob.Target target) {
         return new TarnException(
                 ErrorCode.UNDEFINED_TABLE,
                 "table with ID " + target.tableId() + " for \"" + target.table() + "\" does not exist at CSN "
-                        + publication.version().csn());
+                        + job.version().csn());
     }
 
     /** Writes the changes since the published version. */
     void write(PublishedVersionCache cache) {
-        TableIdentity identity = new TableIdentity(publication.databaseId(), version.table(), schema);
+        TableIdentity identity = new TableIdentity(job.databaseId(), source.table(), schema);
         try (output) {
             if (base == null) {
                 staged.replace(identity.create(operations));
@@ -111,7 +111,7 @@ final class TableUpdate {
 
     private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersionCache cache) {
         identity.requireSame(previous);
-        identity.requireNotOlder(previous, publication.version().csn());
+        identity.requireNotOlder(previous, job.version().csn());
         boolean mustRewrite = identity.requiresRewrite(previous) || !layout.matches(previous);
         layout.prepare(staged.table(), schema);
         staged.replace(identity.adapt(Objects.requireNonNull(staged.metadata())));
@@ -122,8 +122,8 @@ final class TableUpdate {
                 && cache.isUnchanged(
                         operations.location(),
                         snapshot.snapshotId(),
-                        version.table().id(),
-                        publication.version());
+                        source.table().id(),
+                        job.version());
         if (!isUnchanged) {
             writeRows(next, snapshot, mustRewrite, cache);
         }
@@ -146,8 +146,8 @@ final class TableUpdate {
     private FileChanges begin() {
         layout.applyTo(staged.table());
         Table iceberg = staged.table();
-        LayoutWriter rowOutput = new LayoutWriter(version, layout, iceberg, output, sortOptions(), progress);
-        fileChanges = new FileChanges(version, iceberg, files, output, rowOutput, context.options(), progress);
+        LayoutWriter rowOutput = new LayoutWriter(source, layout, iceberg, output, sortOptions(), progress);
+        fileChanges = new FileChanges(source, iceberg, files, output, rowOutput, context.options(), progress);
         return fileChanges;
     }
 
@@ -161,8 +161,8 @@ final class TableUpdate {
     private Changes changes(List<LiveFile> published, @Nullable TableVersion cachedRows) {
         return cachedRows != null
                 ? new TreeDiffChanges(
-                        cachedRows.rows(), version, layout, staged.table().spec(), files, progress)
-                : new FileScanChanges(version, files, published, progress);
+                        cachedRows.rows(), source, layout, staged.table().spec(), files, progress)
+                : new FileScanChanges(source, files, published, progress);
     }
 
     private FileChanges fileChanges() {
@@ -192,14 +192,10 @@ final class TableUpdate {
         RowDelta delta = staged.table()
                 .newRowDelta()
                 .scanManifestsWith(files.executor(base == null ? null : base.currentSnapshot()))
-                .set(
-                        SnapshotProperties.CSN,
-                        String.valueOf(publication.version().csn()))
+                .set(SnapshotProperties.CSN, String.valueOf(job.version().csn()))
                 .set(SnapshotProperties.VERSION, String.valueOf(staged.nextVersion()))
-                .set(SnapshotProperties.PUBLICATION, publication.id().toString())
-                .set(
-                        SnapshotProperties.TABLES,
-                        String.valueOf(publication.targets().size()));
+                .set(SnapshotProperties.PUBLICATION, job.id().toString())
+                .set(SnapshotProperties.TABLES, String.valueOf(job.targets().size()));
         fileChanges().addTo(delta);
         delta.commit();
         return staged.claim();
@@ -212,13 +208,13 @@ final class TableUpdate {
         if (snapshot == null) {
             throw TarnException.internal("no current snapshot at " + operations.location());
         }
-        cache.put(operations.location(), snapshot.snapshotId(), version.table().id(), publication.version());
+        cache.put(operations.location(), snapshot.snapshotId(), source.table().id(), job.version());
         return new PublishResult(
                 target.table(),
                 versionOf(snapshot),
                 snapshot.snapshotId(),
                 kind,
-                version.rows().size(),
+                source.rows().size(),
                 output.dataFiles().size() + output.deleteFiles().size(),
                 output.rowsWritten(),
                 fileChanges().rowsDeleted(),

@@ -1,19 +1,26 @@
 package org.tarndb.snapshots.table;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.PartitionKey;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.util.StructLikeSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.iceberg.IcebergFiles;
 import org.tarndb.snapshots.layout.FileLayout;
 import org.tarndb.snapshots.layout.Partitioner;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
+import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.Differences.Difference;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -27,6 +34,7 @@ import org.tarndb.txn.snapshot.RunStatus;
  * differences. For other files, each key is looked up in both trees.
  */
 final class TreeDiffChanges implements Changes {
+
     private final Tree<byte[]> before;
     private final Tree<byte[]> after;
     private final RowConverter rows;
@@ -48,15 +56,15 @@ final class TreeDiffChanges implements Changes {
     /** Computes the changes. {@code layout} and {@code spec} describe the published files. */
     TreeDiffChanges(
             Tree<byte[]> before,
-            SourceTable version,
+            SourceTable source,
             FileLayout layout,
             PartitionSpec spec,
             SnapshotFiles files,
             TableProgress progress) {
         this.before = before;
-        this.after = version.rows();
-        this.rows = version.converter();
-        this.codec = version.table().keyCodec();
+        this.after = source.rows();
+        this.rows = source.converter();
+        this.codec = source.table().keyCodec();
         this.layout = layout;
         this.partitioner = new Partitioner(spec, rows.schema());
         this.changedPartitions = StructLikeSet.create(spec.partitionType());
@@ -123,7 +131,7 @@ final class TreeDiffChanges implements Changes {
         if (last == null || !mayHaveDeletions(file)) {
             return;
         }
-        Iterator<Difference> inFile = differences.in(FileKeys.keyRange(file.data(), rows.schema(), codec));
+        Iterator<Difference> inFile = differences.in(keyRange(file.data(), rows.schema(), codec));
         byte[] first = nextDeletion(inFile);
         if (first == null) {
             return;
@@ -178,5 +186,19 @@ final class TreeDiffChanges implements Changes {
             }
         }
         return null;
+    }
+
+    /** Returns a range that covers a file's row keys, derived from the bounds of the first key column. */
+    private static KeyRange keyRange(DataFile file, FileSchema schema, KeyCodec codec) {
+        FileColumn first = schema.keyColumns().get(0);
+        byte[] low = boundPrefix(first, file.lowerBounds(), codec);
+        byte[] high = boundPrefix(first, file.upperBounds(), codec);
+        return new KeyRange(low, true, high == null ? null : KeyRange.successorOfPrefix(high), false);
+    }
+
+    private static byte @Nullable [] boundPrefix(
+            FileColumn column, @Nullable Map<Integer, ByteBuffer> bounds, KeyCodec codec) {
+        Object bound = IcebergFiles.bound(column, bounds);
+        return bound == null ? null : codec.encodePrefix(new @Nullable Object[] {bound}, 1);
     }
 }

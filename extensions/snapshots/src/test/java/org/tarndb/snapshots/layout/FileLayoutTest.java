@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.snapshots.layout.LayoutParser.PartitionTerm;
+import org.tarndb.snapshots.layout.LayoutParser.SortTerm;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;

@@ -17,10 +17,19 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.apache.parquet.column.ParquetProperties.WriterVersion;
+import org.apache.parquet.conf.PlainParquetConfiguration;
+import org.apache.parquet.example.data.Group;
+import org.apache.parquet.example.data.simple.SimpleGroup;
+import org.apache.parquet.hadoop.ParquetWriter;
+import org.apache.parquet.hadoop.example.ExampleParquetWriter;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
@@ -411,5 +420,38 @@ class ParquetRoundTripTest {
                 ErrorCode.SNAPSHOT_CORRUPTED,
                 assertThrows(TarnException.class, () -> read(schema.columns(), List.of(), schema))
                         .code());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void readsFileFromAnotherWriter(WriterVersion version) throws IOException {
+        FileSchema schema = FileSchema.of(numbers(SqlType.BIGINT));
+        MessageType type = ParquetSchemas.message(schema.columns());
+        Path path = newPath();
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        try (ParquetWriter<Group> writer = ExampleParquetWriter.builder(new LocalOutput(FileSystem.local(), path))
+                .withConf(new PlainParquetConfiguration())
+                .withType(type)
+                .withWriterVersion(version)
+                .withCodecFactory(new ZstdCodec(() -> {}))
+                .withCompressionCodec(CompressionCodecName.ZSTD)
+                .withPageRowCountLimit(100)
+                .build()) {
+            for (long id = 0; id < 1_000; id++) {
+                String text = id < 200 ? null : "v" + id / 100 % 3;
+                Group group = new SimpleGroup(type).append("a", id);
+                writer.write(text == null ? group : group.append("b", text));
+                rows.add(new @Nullable Object[] {id, text});
+            }
+        }
+        store.putFile("file", path);
+        assertRows(rows, read(schema.columns(), List.of(), schema));
+        Range ids = new Range(schema.valueFieldId(0), 250L, true, null, false);
+        Range text = Range.equalTo(schema.valueFieldId(1), "v2"); // matches non-adjacent pages
+        assertRows(
+                rows.stream()
+                        .filter(row -> ids.test(row[0]) && text.test(row[1]))
+                        .toList(),
+                read(schema.columns(), List.of(ids, text), schema));
     }
 }

@@ -105,8 +105,8 @@ class PublishedVersionCacheTest {
         for (int i = 0; i <= PublishedVersionCache.MAX_ENTRIES; i++) {
             cache.put("location" + i, i, 1, version);
         }
-        assertFalse(cache.isUnchanged("at 0", 0, 1, version));
-        assertTrue(cache.isUnchanged("at 1", 1, 1, version));
-        assertNull(cache.cachedRows("at 0", 0));
+        assertFalse(cache.isUnchanged("location0", 0, 1, version));
+        assertTrue(cache.isUnchanged("location1", 1, 1, version));
+        assertNull(cache.cachedRows("location0", 0));
     }
 }

@@ -22,6 +22,7 @@ import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.table.PublishJob.Target;
+import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.snapshots.testkit.Rows;

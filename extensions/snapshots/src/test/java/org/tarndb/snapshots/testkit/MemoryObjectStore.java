@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
@@ -95,12 +94,6 @@ public final class MemoryObjectStore implements ObjectStore {
     /** Returns all keys in sorted order. */
     public synchronized List<String> keys() {
         return List.copyOf(objects.keySet());
-    }
-
-    /** Returns an object's content, or null if it does not exist. */
-    public synchronized byte @Nullable [] peek(String key) {
-        Stored stored = objects.get(key);
-        return stored == null ? null : stored.content().clone();
     }
 
     @Override

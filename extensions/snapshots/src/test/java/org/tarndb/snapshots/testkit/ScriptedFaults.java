@@ -83,12 +83,6 @@ public final class ScriptedFaults implements StoreFaults {
         return this;
     }
 
-    /** Runs an action after every call of an operation. */
-    public ScriptedFaults afterEach(Operation operation, Action action) {
-        rules.add(new Rule(operation, "", true, ALWAYS, action));
-        return this;
-    }
-
     /** Crashes the process before or after the call at an index. */
     public void crashAt(int call, boolean after) {
         crashAt = calls.size() + call;
@@ -135,10 +129,6 @@ public final class ScriptedFaults implements StoreFaults {
 
     public long count(Operation operation) {
         return calls.stream().filter(call -> call.operation() == operation).count();
-    }
-
-    public boolean isDead() {
-        return dead;
     }
 
     @Override

@@ -10,14 +10,14 @@ import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.env.Clock;
 
 /**
- * Manifest-level expiry, which deletes versions that are neither tagged nor recent. Their data files are left to
+ * A test driver for manifest expiry that deletes versions that are neither tagged nor recent. Their data files are left to
  * {@link OrphanCollector}.
  */
-public final class VersionExpiry {
+final class VersionExpiry {
     private final ManifestLog log;
     private final Clock clock;
 
-    public VersionExpiry(ManifestLog log, Clock clock) {
+    VersionExpiry(ManifestLog log, Clock clock) {
         this.log = log;
         this.clock = clock;
     }
@@ -30,7 +30,7 @@ public final class VersionExpiry {
      * @param tagged additional versions to retain
      * @return the deleted versions
      */
-    public List<Long> expire(ManifestTable table, int retainLast, Duration minimumAge, Set<Long> tagged) {
+    List<Long> expire(ManifestTable table, int retainLast, Duration minimumAge, Set<Long> tagged) {
         if (retainLast < 1) {
             throw new IllegalArgumentException("number of retained versions must be positive: " + retainLast);
         }
