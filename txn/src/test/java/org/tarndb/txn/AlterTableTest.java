@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -100,7 +101,7 @@ class AlterTableTest {
         List<List<Object>> rows = new ArrayList<>();
         Cursor<byte[]> cursor = version.rows().cursor(KeyRange.all());
         while (cursor.next()) {
-            rows.add(new ArrayList<>(java.util.Arrays.asList(db.table().layout().decode(cursor.value()))));
+            rows.add(new ArrayList<>(Arrays.asList(db.table().layout().decode(cursor.value()))));
         }
         return rows.toString();
     }

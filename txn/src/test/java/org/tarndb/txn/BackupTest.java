@@ -102,9 +102,9 @@ class BackupTest {
                 assertEquals(ErrorCode.IO_ERROR, e.code());
             }
             for (long seed = 0; seed < 4; seed++) {
-                checkAfterCrash(files.crash(seed), reported, "cut " + cut + ", seed " + seed);
+                checkAfterCrash(files.crash(seed), reported, "crash point " + cut + ", seed " + seed);
             }
-            checkAfterCrash(files.kill(), reported, "cut " + cut + ", killed");
+            checkAfterCrash(files.kill(), reported, "crash point " + cut + ", killed");
         }
     }
 

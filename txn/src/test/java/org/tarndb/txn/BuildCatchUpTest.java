@@ -39,7 +39,7 @@ class BuildCatchUpTest {
     @CsvSource({"1, false", "1, true", "2, false", "2, true", "3, true", "100, false", "100, true"})
     void appliesChangesMadeDuringAnyStep(long stepRows, boolean unique) {
         for (int stepsBefore = 0; stepsBefore * stepRows < 4; stepsBefore++) {
-            for (String outcome : new String[] {"confirmed", "prepared, confirmed", "log error", "in progress"}) {
+            for (String outcome : new String[] {"confirmed", "prepared, confirmed", "journal error", "in progress"}) {
                 run(stepRows, unique, stepsBefore, outcome);
             }
         }
@@ -61,7 +61,7 @@ class BuildCatchUpTest {
             });
             switch (outcome) {
                 case "confirmed" -> {}
-                case "log error" -> writer[0].failJournalWrite();
+                case "journal error" -> writer[0].failJournalWrite();
                 case "in progress" -> {
                     s.step();
                     writer[0].prepare().confirm();
@@ -69,7 +69,7 @@ class BuildCatchUpTest {
                 default -> writer[0].confirm();
             }
             s.finishSuccessfully();
-            if (outcome.equals("log error")) {
+            if (outcome.equals("journal error")) {
                 s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
             } else {
                 s.assertRows(1, 10, 2, 21, 4, 40, 5, 50, 8, 81, 9, 90);
@@ -132,7 +132,7 @@ class BuildCatchUpTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"confirmed", "prepared, confirmed", "log error"})
+    @ValueSource(strings = {"confirmed", "prepared, confirmed", "journal error"})
     void ignoresDuplicateRepairedDuringStep(String outcome) {
         try (BuildFixture s = new BuildFixture(steps(100), 1, 7, 2, 7, 3, 30)) {
             s.start(true);
@@ -143,7 +143,7 @@ class BuildCatchUpTest {
                     t[0].confirm();
                 }
             }));
-            if (outcome.equals("log error")) {
+            if (outcome.equals("journal error")) {
                 t[0].failJournalWrite();
                 s.step(DUPLICATE);
                 s.finishWithDuplicate(7);

@@ -25,7 +25,7 @@ class BuildInterleavingsTest {
     private enum Kind {
         INSERT,
         UPDATE_OF_KEY,
-        UPDATE_OF_OTHER_COLUMN,
+        UPDATE_TO_SAME_KEY,
         DELETE,
         DELETE_AND_INSERT
     }
@@ -72,7 +72,7 @@ class BuildInterleavingsTest {
 
     private static void run(Kind kind, boolean unique, int position, List<Boolean> turns, boolean confirmed) {
         String name = kind + (unique ? ", unique" : "") + ", position " + position + ", turns of the writer " + turns
-                + (confirmed ? ", confirmed" : ", log error");
+                + (confirmed ? ", confirmed" : ", journal error");
         try (BuildFixture s = new BuildFixture(ROWS)) {
             Writer writer = s.writer();
             int writerEvents = 0;
@@ -111,7 +111,7 @@ class BuildInterleavingsTest {
         switch (kind) {
             case INSERT -> writer.insert(row - 1, 100L);
             case UPDATE_OF_KEY -> writer.update(row, 100L);
-            case UPDATE_OF_OTHER_COLUMN -> writer.update(row, key);
+            case UPDATE_TO_SAME_KEY -> writer.update(row, key);
             case DELETE -> writer.delete(row);
             case DELETE_AND_INSERT -> writer.delete(row).insert(row, 100L);
         }
@@ -135,7 +135,7 @@ class BuildInterleavingsTest {
         List<Object> rows = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             long row = ROWS[2 * i];
-            if (i != position || kind == Kind.UPDATE_OF_OTHER_COLUMN) {
+            if (i != position || kind == Kind.UPDATE_TO_SAME_KEY) {
                 rows.addAll(List.of(row, ROWS[2 * i + 1]));
             } else if (kind == Kind.INSERT) {
                 rows.addAll(List.of(row - 1, 100L, row, ROWS[2 * i + 1]));

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -267,7 +268,7 @@ class BuildMixedWorkloadTest {
             for (DatabaseVersion version : db.pipeline().openVersions()) {
                 Set<Object> references = values(version, CHILD, "P");
                 references.removeAll(values(version, PARENT, "ID"));
-                assertEquals(Set.of(), references, () -> "parents that are missing in version " + version.csn());
+                assertEquals(Set.of(), references, () -> "missing parent rows in version " + version.csn());
             }
         }
 
@@ -316,7 +317,7 @@ class BuildMixedWorkloadTest {
 
         // Statements
 
-        private static void execute(Transaction transaction, java.util.function.Consumer<StatementScope> body) {
+        private static void execute(Transaction transaction, Consumer<StatementScope> body) {
             transaction.execute("scheduled event", Cancellation.never(), statement -> {
                 body.accept(statement);
                 return 0;

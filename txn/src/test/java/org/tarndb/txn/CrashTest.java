@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -89,7 +90,7 @@ class CrashTest {
             db -> write(db, t -> db.insert(t, 6, 60L)),
             db -> db.database.close());
 
-    private static void write(TestDatabase db, java.util.function.Consumer<Transaction> changes) {
+    private static void write(TestDatabase db, Consumer<Transaction> changes) {
         Transaction t = db.begin();
         try {
             changes.accept(t);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -145,7 +146,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         });
     }
 
-    private void run(Transaction transaction, String description, java.util.function.Consumer<StatementScope> body) {
+    private void run(Transaction transaction, String description, Consumer<StatementScope> body) {
         transaction.execute(description, Cancellation.never(), statement -> {
             body.accept(statement);
             return 0;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class IsolationTest {
     }
 
     private Map<Long, Object> visibleRows(ReadView view) {
-        Map<Long, Object> rows = new java.util.TreeMap<>();
+        Map<Long, Object> rows = new TreeMap<>();
         BuildFixture.scan(view.table(db.table()), null).forEach(row -> rows.put((Long) row.get(0), row.get(1)));
         return rows;
     }

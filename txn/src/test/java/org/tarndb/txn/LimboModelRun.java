@@ -70,7 +70,7 @@ final class LimboModelRun {
     /** The CSN of the newest durable journal record. */
     private long durableCsn;
 
-    private long reachedCsn;
+    private long acknowledgedCsn;
     private boolean failed;
 
     private LimboModelRun(long seed) {
@@ -100,7 +100,7 @@ final class LimboModelRun {
             case 0, 1, 2, 3 -> prepare();
             case 4, 5, 6 -> makeDurable();
             case 7 -> acknowledge();
-            case 8 -> passTime();
+            case 8 -> advanceClock();
             default -> injectJournalError();
         }
         db.scheduler.runUntilIdle();
@@ -138,15 +138,15 @@ final class LimboModelRun {
     }
 
     private void acknowledge() {
-        if (quorum.appendedCsn() <= reachedCsn) {
+        if (quorum.appendedCsn() <= acknowledgedCsn) {
             return;
         }
-        reachedCsn += 1 + random.nextInt((int) (quorum.appendedCsn() - reachedCsn));
-        events.add("acknowledged " + reachedCsn);
-        quorum.acknowledge(0, reachedCsn);
+        acknowledgedCsn += 1 + random.nextInt((int) (quorum.appendedCsn() - acknowledgedCsn));
+        events.add("acknowledged " + acknowledgedCsn);
+        quorum.acknowledge(0, acknowledgedCsn);
         check();
         List<Long> before = db.journal.pendingCsns();
-        quorum.acknowledge(2, reachedCsn);
+        quorum.acknowledge(2, acknowledgedCsn);
         decide(before);
         confirm();
     }
@@ -159,7 +159,7 @@ final class LimboModelRun {
                 .filter(commit -> commit.outcome == Outcome.OPEN
                         && commit.synchronous
                         && commit.decisionCsn == 0
-                        && commit.csn <= reachedCsn)
+                        && commit.csn <= acknowledgedCsn)
                 .toList();
         after.removeIf(csn -> !isDecision(csn));
         assertEquals(decided.isEmpty() ? 0 : 1, after.size(), "decision records");
@@ -170,7 +170,7 @@ final class LimboModelRun {
         return CommitRecord.decode(db.journal.pendingRecord(csn), "test request") instanceof JournalEntry.Confirm;
     }
 
-    private void passTime() {
+    private void advanceClock() {
         long nanos = random.nextBoolean() ? TIMEOUT_NANOS / 2 : TIMEOUT_NANOS;
         events.add("wait " + nanos);
         db.scheduler.advance(nanos);

@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -321,10 +324,10 @@ class LimboTest {
     }
 
     private static Map<TableOption, @Nullable String> singleton(@Nullable Boolean value) {
-        return java.util.Collections.singletonMap(TableOption.SYNCHRONOUS, text(value));
+        return Collections.singletonMap(TableOption.SYNCHRONOUS, text(value));
     }
 
-    private void set(java.util.function.Consumer<StatementScope> change) {
+    private void set(Consumer<StatementScope> change) {
         Transaction transaction = begin(false);
         call(() -> transaction.execute("SET", Cancellation.never(), scope -> {
                     change.accept(scope);
@@ -374,7 +377,7 @@ class LimboTest {
         commit.result();
         finish(build);
         assertEquals(BuildPhase.DONE, build.result().status().phase());
-        assertEquals(java.util.Set.of("(1, 1)", "(2, 2)"), db.entries("I"));
+        assertEquals(Set.of("(1, 1)", "(2, 2)"), db.entries("I"));
     }
 
     @Test
@@ -390,7 +393,7 @@ class LimboTest {
         assertNotNull(build.result(), "the registration is retried after the cascading rollback");
         finish(build);
         assertEquals(BuildPhase.DONE, build.result().status().phase());
-        assertEquals(java.util.Set.of("(1, 1)"), db.entries("I"));
+        assertEquals(Set.of("(1, 1)"), db.entries("I"));
     }
 
     @Test
@@ -410,7 +413,7 @@ class LimboTest {
         timeOut();
         assertRolledBack(commit);
         finish(build);
-        assertEquals(java.util.Set.of("(1, 1)", "(2, 2)"), db.entries("I"));
+        assertEquals(Set.of("(1, 1)", "(2, 2)"), db.entries("I"));
     }
 
     @Test

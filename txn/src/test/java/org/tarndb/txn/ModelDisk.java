@@ -41,7 +41,7 @@ final class ModelDisk {
             return "journal writes";
         }
         journal().proceedOnce();
-        return "journal makes a change";
+        return "journal performs one file operation";
     }
 
     String checkpointEvent(Random random) {
@@ -54,7 +54,7 @@ final class ModelDisk {
             faulty = true;
             Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
             files.fail(operation, "**/checkpoint{,/**}", random.nextInt(3), 1, Fault.DISK_FULL);
-            return "the checkpoint's next " + operation + " will fail";
+            return "an upcoming checkpoint " + operation + " will fail";
         } else if (choice < 5) {
             checkpointer().proceed();
             return "checkpoint is written";
@@ -62,7 +62,7 @@ final class ModelDisk {
         for (int turns = 1 + random.nextInt(6); turns > 0; turns--) {
             checkpointer().proceedOnce();
         }
-        return "checkpoint makes some changes";
+        return "checkpoint performs some file operations";
     }
 
     /** Checks the result of a finished checkpoint and, on success, marks its version as durable in the model. */

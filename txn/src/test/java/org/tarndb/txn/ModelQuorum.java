@@ -14,19 +14,19 @@ final class ModelQuorum {
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private final LocalQuorum quorum = new LocalQuorum(1, 1);
-    private long reachedCsn;
+    private long acknowledgedCsn;
 
     LocalQuorum quorum() {
         return quorum;
     }
 
     String event(Random random) {
-        long open = quorum.appendedCsn() - reachedCsn;
+        long open = quorum.appendedCsn() - acknowledgedCsn;
         if (open <= 0) {
             return "quorum has nothing to acknowledge";
         }
-        acknowledge(reachedCsn + 1 + random.nextInt((int) open));
-        return "quorum acknowledges " + reachedCsn;
+        acknowledge(acknowledgedCsn + 1 + random.nextInt((int) open));
+        return "quorum acknowledges " + acknowledgedCsn;
     }
 
     void acknowledgeAll() {
@@ -34,12 +34,12 @@ final class ModelQuorum {
     }
 
     private void acknowledge(long csn) {
-        reachedCsn = Math.max(reachedCsn, csn);
+        acknowledgedCsn = Math.max(acknowledgedCsn, csn);
         quorum.acknowledge(0, csn);
     }
 
     boolean hasDecided(ModelVersions.Prepared prepared) {
-        return !prepared.synchronous() || prepared.csn() <= reachedCsn;
+        return !prepared.synchronous() || prepared.csn() <= acknowledgedCsn;
     }
 
     /**

@@ -103,9 +103,6 @@ class OnlineForeignKeyRecoveryTest {
         }
         TestDatabase reopened = open(false);
         reopened.scheduler.runUntilIdle();
-        for (int i = 0; i < 10; i++) {
-            reopened.scheduler.runUntilIdle();
-        }
         reopened.checkInvariants();
         ForeignKeyFixture after = tables(reopened);
         if (orphan) {

@@ -8,6 +8,7 @@ import static org.tarndb.txn.ForeignKeyFixture.assertFailed;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -589,7 +590,7 @@ class OnlineForeignKeyTest {
                 .startForeignKey(
                         f.tables.table(ForeignKeyFixture.CHILD),
                         f.tables.foreignKey(),
-                        new java.util.TreeMap<>(),
+                        new TreeMap<>(),
                         Cancellation.never());
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -523,7 +524,7 @@ class RecoveryTest {
         while (bytes[end - 1] == 0) {
             end--;
         }
-        files.setContents(journal, java.util.Arrays.copyOf(bytes, end - 3));
+        files.setContents(journal, Arrays.copyOf(bytes, end - 3));
         TestDatabase reopened = open();
         assertEquals(Map.of(1L, 10L), reopened.rows());
         assertEquals(1, reopened.database.recoveryWarnings().size());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class ReindexTest {
                 s -> s.schema().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
     }
 
-    private void commit(java.util.function.Consumer<Transaction> body) {
+    private void commit(Consumer<Transaction> body) {
         db.run("commit", () -> {
             Transaction transaction = db.begin();
             body.accept(transaction);

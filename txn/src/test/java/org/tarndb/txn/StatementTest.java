@@ -48,7 +48,7 @@ class StatementTest {
         db.scheduler.runUntilIdle();
     }
 
-    private void uniqueIndex() {
+    private void createUniqueIndex() {
         db.startBuild("I", true);
         acknowledge();
         assertTrue(db.indexExists("I"));
@@ -117,9 +117,9 @@ class StatementTest {
     }
 
     @Test
-    void uniqueIndexIsCheckedAtTheEndOfTheStatement() {
+    void checksUniqueIndexAtEndOfStatement() {
         db.load(1, 1, 2, 2, 3, 3);
-        uniqueIndex();
+        createUniqueIndex();
         Transaction t = db.begin();
         assertEquals(3, updateAll(t, a -> a, b -> b + 1));
         assertEquals(3, updateAll(t, a -> a, b -> 6 - b));
@@ -131,7 +131,7 @@ class StatementTest {
     @Test
     void uniqueViolationInOneStatementNamesIndexKeyAndRow() {
         db.load(1, 1, 2, 2);
-        uniqueIndex();
+        createUniqueIndex();
         Transaction t = db.begin();
         TarnException e = assertFails(ErrorCode.UNIQUE_VIOLATION, () -> updateAll(t, a -> a, b -> 7));
         String message = e.getMessage();
@@ -144,7 +144,7 @@ class StatementTest {
     @Test
     void primaryKeysAreShiftedByOneStatement() {
         db.load(1, 10, 2, 20, 3, 30);
-        uniqueIndex();
+        createUniqueIndex();
         Transaction t = db.begin();
         assertEquals(3, updateAll(t, a -> a + 1, b -> b));
         commit(t);
@@ -174,7 +174,7 @@ class StatementTest {
     @Test
     void rollbackToSavepointFreesUniqueKeysButKeepsLocks() {
         db.load(1, 1);
-        uniqueIndex();
+        createUniqueIndex();
         Transaction t = db.begin();
         Savepoint savepoint = t.savepoint();
         db.insert(t, 2, 2L);
@@ -185,11 +185,12 @@ class StatementTest {
         t.rollbackTo(savepoint);
         db.insert(t, 2, 2L);
         Transaction other = db.begin();
-        Call<?> waits = db.scheduler.actor("other").call(() -> db.insert(other, 9, 2L));
-        assertTrue(waits.isBlocked(), "the key's lock is held");
+        Call<?> blockedInsert = db.scheduler.actor("other").call(() -> db.insert(other, 9, 2L));
+        assertTrue(blockedInsert.isBlocked(), "the key's lock is held");
         commit(t);
         assertEquals(
-                ErrorCode.UNIQUE_VIOLATION, waits.failure(TarnException.class).code());
+                ErrorCode.UNIQUE_VIOLATION,
+                blockedInsert.failure(TarnException.class).code());
         other.rollback();
         assertEquals(Map.of(1L, 1L, 2L, 2L), db.rows());
     }
@@ -389,7 +390,7 @@ class StatementTest {
         assertTrue(create.isBlocked());
         Call<?> commit = db.scheduler.actor("writer").call(writer::commit);
         db.scheduler.runUntilIdle();
-        assertTrue(create.isBlocked(), "the duplicate is prepared only");
+        assertTrue(create.isBlocked(), "the duplicate is not confirmed yet");
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
         commit.failure(TarnException.class);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -369,6 +370,6 @@ class TarantoolScenariosTest {
     }
 
     private static ErrorCode failure(Call<?> call) {
-        return call.failure(org.tarndb.storage.error.TarnException.class).code();
+        return call.failure(TarnException.class).code();
     }
 }

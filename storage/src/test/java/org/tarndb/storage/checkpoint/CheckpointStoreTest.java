@@ -54,7 +54,7 @@ class CheckpointStoreTest {
         boolean finished = false;
         for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 25; seed++) {
-                String context = "cut " + crashPoint + ", seed " + seed;
+                String context = "crash point " + crashPoint + ", seed " + seed;
                 SimulatedFileSystem files = CheckpointFixture.newFiles();
                 CheckpointStore store = CheckpointFixture.open(files);
                 CheckpointFixture.write(store, 1);
@@ -151,7 +151,7 @@ class CheckpointStoreTest {
                 files.cutPowerAt(cutAt);
                 int committed = tryWrite(store, 3, 1);
                 finished = files.changes() <= cutAt;
-                String context = "cut " + crashPoint + ", seed " + seed;
+                String context = "crash point " + crashPoint + ", seed " + seed;
                 int recovered = CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context);
                 assertTrue(recovered >= committed, context);
             }

@@ -126,7 +126,7 @@ class DatabaseFilesTest {
         boolean finished = false;
         for (long crashPoint = 0; !finished; crashPoint++) {
             for (long seed = 0; seed < 20; seed++) {
-                String context = "cut " + crashPoint + ", seed " + seed;
+                String context = "crash point " + crashPoint + ", seed " + seed;
                 SimulatedFileSystem files = new SimulatedFileSystem();
                 files.cutPowerAt(crashPoint);
                 UUID created = null;

@@ -53,7 +53,7 @@ class OpenCounterTest {
                     long next = OpenCounter.next(afterCrash, DIRECTORY, 0);
                     assertTrue(
                             next > lastIssued,
-                            "cut " + crashPoint + ", seed " + seed + ": " + next + " after " + lastIssued);
+                            "crash point " + crashPoint + ", seed " + seed + ": " + next + " after " + lastIssued);
                 }
             }
         }

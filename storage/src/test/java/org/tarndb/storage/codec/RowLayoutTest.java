@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,7 @@ class RowLayoutTest {
             {"x".repeat(length), 1L, new byte[0], ""},
             {"", 1L, binary, ""},
             {null, null, null, "y".repeat(length)},
-            {"a", 2L, length == 0 ? binary : java.util.Arrays.copyOf(binary, length - 1), null}
+            {"a", 2L, length == 0 ? binary : Arrays.copyOf(binary, length - 1), null}
         }) {
             byte[] bytes = layout.encode(row);
             assertTrue(layout.isWellFormed(bytes));
@@ -79,7 +80,7 @@ class RowLayoutTest {
             if (random.nextBoolean()) {
                 bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
             } else {
-                bytes = java.util.Arrays.copyOf(bytes, random.nextInt(bytes.length + 5));
+                bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length + 5));
             }
             if (layout.isWellFormed(bytes)) {
                 for (int column : new int[] {0, 1, 3, 4}) {

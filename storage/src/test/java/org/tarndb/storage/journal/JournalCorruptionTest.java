@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Crc32c;
 
 /** Tests that corruption is distinguished from a torn tail and is reported without modifying any file. */
 @Timeout(60)
@@ -194,7 +195,7 @@ class JournalCorruptionTest {
         Path last = files.allFiles().get(1);
         byte[] newer = files.contents(last);
         newer[11] = 9; // The low byte of the format version.
-        int crc = org.tarndb.storage.format.Crc32c.of(newer, 0, JournalLayout.HEADER_BYTES - 4);
+        int crc = Crc32c.of(newer, 0, JournalLayout.HEADER_BYTES - 4);
         java.nio.ByteBuffer.wrap(newer).putInt(JournalLayout.HEADER_BYTES - 4, crc);
         files.setContents(last, newer);
         TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(files, 0));

@@ -60,7 +60,7 @@ class JournalCrashTest {
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
                 runWorkload(files, model);
-                recoverTwice(files, model, seed, "cut " + crashPoint + ", seed " + seed);
+                recoverTwice(files, model, seed, "crash point " + crashPoint + ", seed " + seed);
             }
         }
     }

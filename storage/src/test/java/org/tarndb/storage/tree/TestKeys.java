@@ -1,6 +1,7 @@
 package org.tarndb.storage.tree;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,7 @@ enum TestKeys {
         @Override
         byte[] key(Random random, int range) {
             String text = "customer#0000000000" + random.nextInt(3);
-            byte[] key = Arrays.copyOf(text.getBytes(java.nio.charset.StandardCharsets.UTF_8), text.length() + 9);
+            byte[] key = Arrays.copyOf(text.getBytes(StandardCharsets.UTF_8), text.length() + 9);
             ByteBuffer.wrap(key).putLong(text.length() + 1, random.nextInt(range));
             return key;
         }

@@ -131,7 +131,7 @@ final class RowChangeApplier {
                 continue;
             }
             added[i] = newKey;
-            if (oldKey != null && !sameKey && covered) {
+            if (oldKey != null && covered) {
                 byte[] entry = IndexEntries.join(oldKey, keys[i]);
                 if (editor == null) {
                     tree = tree.remove(entry);

@@ -259,7 +259,7 @@ public final class ForeignKeyEnforcer {
 
     /**
      * Collects the keys that the written rows reference. While a foreign key is still being validated, keys that these
-     * rows already referenced are skipped: existing orphans are the online build's concern.
+     * rows already referenced are skipped, because the online build checks existing rows.
      */
     private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet writeSet) {
         Tree<byte[]> changed = writeSet.changesOf(mapping.referencing().id());
@@ -302,7 +302,7 @@ public final class ForeignKeyEnforcer {
         }
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null) {
-            checks.requireAllKeysExist(mapping); // This transaction added the key and holds both table locks.
+            checks.requireAllKeysExist(mapping); // This transaction added the foreign key and holds both table locks.
             return;
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());

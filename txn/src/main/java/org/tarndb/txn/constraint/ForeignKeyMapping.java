@@ -107,7 +107,7 @@ final class ForeignKeyMapping {
 
     /** Returns a lookup for the rows that reference the key, or null if their column types cannot hold it. */
     @Nullable
-    RowLookup rowsReferringTo(byte[] referencedKey) {
+    RowLookup rowsReferencing(byte[] referencedKey) {
         @Nullable Object[] values = referencedCodec.decode(referencedKey);
         @Nullable Object[] prefix = new @Nullable Object[key.columns().size()];
         for (int i = 0; i < prefix.length; i++) {

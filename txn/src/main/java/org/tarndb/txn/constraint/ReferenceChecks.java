@@ -87,7 +87,7 @@ final class ReferenceChecks {
     }
 
     private @Nullable FoundRow findOwnReference(ForeignKeyMapping mapping, byte[] referencedKey) {
-        RowLookup rows = mapping.rowsReferringTo(referencedKey);
+        RowLookup rows = mapping.rowsReferencing(referencedKey);
         return rows == null ? null : rows.firstInWriteSet(statement);
     }
 
@@ -97,7 +97,7 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireUnreferenced(ForeignKeyMapping mapping, byte[] referencedKey) {
-        RowLookup rows = mapping.rowsReferringTo(referencedKey);
+        RowLookup rows = mapping.rowsReferencing(referencedKey);
         if (rows == null) {
             return;
         }
@@ -165,7 +165,7 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void enforceRestrict(ForeignKeyMapping mapping, byte[] referencedKey, byte[] except) {
-        RowLookup rows = mapping.rowsReferringTo(referencedKey);
+        RowLookup rows = mapping.rowsReferencing(referencedKey);
         if (rows == null) {
             return;
         }

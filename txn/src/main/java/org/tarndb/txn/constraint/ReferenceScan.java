@@ -73,7 +73,7 @@ public final class ReferenceScan {
         if (laterMapping == null || key == null || laterMapping.rowsWith(key).firstIn(later) != null) {
             return null;
         }
-        RowLookup found = laterMapping.rowsReferringTo(key);
+        RowLookup found = laterMapping.rowsReferencing(key);
         return found == null ? null : found.firstIn(later);
     }
 

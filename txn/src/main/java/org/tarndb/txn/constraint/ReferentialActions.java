@@ -82,7 +82,7 @@ final class ReferentialActions {
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
                 : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
-        RowLookup rows = mapping.rowsReferringTo(removal.key);
+        RowLookup rows = mapping.rowsReferencing(removal.key);
         if (rows == null) {
             return;
         }

@@ -120,7 +120,7 @@ final class ForeignKeyValidator {
         return pipeline.tip().csn();
     }
 
-    /** Prepares the commit that makes the foreign key public. */
+    /** Prepares the commit that activates the foreign key. */
     StepOutcome activate() {
         return prepare((table, key) -> List.of(new CatalogChange.ActivateForeignKey(table.id(), key.id())));
     }

@@ -108,7 +108,7 @@ final class ColumnDependents {
         TableDef current = statement.currentTable(table);
         for (IndexDef index : current.indexes()) {
             if (table.entries(index).usesColumn(ordinal) && !index.isReplacement()) {
-                requireNoSupport(current, index.id(), "index \"" + index.name() + "\"");
+                requireNotSupportingIndex(current, index.id(), "index \"" + index.name() + "\"");
                 statement.lock(
                         CatalogLocks.ofIndex(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
                 statement.changeCatalog(new CatalogChange.DropIndex(index));
@@ -127,10 +127,10 @@ final class ColumnDependents {
                         table, "primary key \"" + table.primaryKeyName() + "\"", reference.table(), reference.key());
             }
         }
-        requireNoSupport(table, ForeignKeyDef.PRIMARY_KEY, "primary key \"" + table.primaryKeyName() + "\"");
+        requireNotSupportingIndex(table, ForeignKeyDef.PRIMARY_KEY, "primary key \"" + table.primaryKeyName() + "\"");
     }
 
-    private static void requireNoSupport(TableDef table, long indexId, String object) {
+    private static void requireNotSupportingIndex(TableDef table, long indexId, String object) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.supportingIndexId() == indexId) {
                 throw dependencyError(table, object, table, key);

@@ -7,7 +7,7 @@ import org.tarndb.storage.error.Cancellation;
 /**
  * The context of a call to a {@link SnapshotProvider}.
  *
- * @param warnings receives messages about non-fatal failures in the calling thread; must not block or throw
+ * @param warnings a callback for non-fatal failures; it runs on the calling thread and must not block or throw
  * @param cancellation aborts the call unless it has already taken effect
  */
 public record SnapshotCall(Env env, Consumer<String> warnings, Cancellation cancellation) {}

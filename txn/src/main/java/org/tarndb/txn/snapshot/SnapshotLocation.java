@@ -6,9 +6,9 @@ import org.tarndb.storage.catalog.PublicationDef;
 /**
  * The location of published tables.
  *
- * @param uri the URI or local path of a table, or of the parent of several tables
+ * @param uri the URI or local path of a table, or of a directory that contains tables
  * @param options the store and layout options, keyed by lower-case name
- * @param isParent whether {@code uri} is a parent even if only one table is published
+ * @param isParent whether each table gets a subdirectory of {@code uri} even if only one table is published
  */
 public record SnapshotLocation(String uri, Map<String, String> options, boolean isParent) {
     public SnapshotLocation {

@@ -37,6 +37,7 @@ public final class WriteSetIndexes {
         Cached current = cached(index, changes);
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
+            // Evaluate the expression again to throw its error.
             index.keyForWrite(uncomputable.key(), uncomputable.value());
         }
         return current.entries;

@@ -135,7 +135,7 @@ class CommitPipelineTest {
         assertSame(before, pipeline.tipFor(reader));
     }
 
-    /** A quorum that, once enabled, acknowledges each record from within {@code appended}. */
+    /** A quorum that, once enabled, acknowledges each record from within {@link #onAppend}. */
     private static final class ReentrantQuorum implements Quorum {
         private @Nullable Listener listener;
         private boolean enabled;

@@ -114,7 +114,7 @@ class CancellationChecksTest {
     }
 
     @BeforeEach
-    void registerTheIndex() {
+    void registerIndex() {
         journal.start(pipeline);
         prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)));
         prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)));

@@ -61,7 +61,7 @@ class StepCommitTest {
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
 
     @BeforeEach
-    void registerTheIndex() {
+    void registerIndex() {
         journal.start(pipeline);
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), CommitMode.DEFAULT, null);
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)), CommitMode.DEFAULT, null);

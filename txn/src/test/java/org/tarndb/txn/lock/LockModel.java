@@ -140,9 +140,9 @@ final class LockModel {
         return blockers(queue(key), queue(key).indexOf(request), request);
     }
 
-    private static List<LockOwner> blockers(List<Entry> lines, int end, Entry request) {
+    private static List<LockOwner> blockers(List<Entry> entries, int end, Entry request) {
         List<LockOwner> blockers = new ArrayList<>();
-        for (Entry entry : lines.subList(0, end)) {
+        for (Entry entry : entries.subList(0, end)) {
             if (entry.owner != request.owner && !compatible(entry.mode, request.mode)) {
                 blockers.add(entry.owner);
             }
@@ -158,8 +158,11 @@ final class LockModel {
         return a == b ? a : LockMode.EXCLUSIVE;
     }
 
-    private static @Nullable Entry find(List<Entry> lines, LockOwner owner) {
-        return lines.stream().filter(entry -> entry.owner == owner).findFirst().orElse(null);
+    private static @Nullable Entry find(List<Entry> entries, LockOwner owner) {
+        return entries.stream()
+                .filter(entry -> entry.owner == owner)
+                .findFirst()
+                .orElse(null);
     }
 
     private List<Entry> holders(LockKey key) {

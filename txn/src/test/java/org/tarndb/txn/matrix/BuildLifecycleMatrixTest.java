@@ -16,7 +16,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  */
 class BuildLifecycleMatrixTest {
     private static final List<WriterOutcome> OUTCOMES =
-            List.of(WriterOutcome.CONFIRMED, WriterOutcome.LOG_ERROR, WriterOutcome.LIMBO_TIMEOUT);
+            List.of(WriterOutcome.CONFIRMED, WriterOutcome.JOURNAL_ERROR, WriterOutcome.LIMBO_TIMEOUT);
     private static final List<Change> CHANGES = List.of(Change.INSERT, Change.UPDATE_OF_KEY, Change.MANY_ROWS);
 
     static Stream<Arguments> stages() {

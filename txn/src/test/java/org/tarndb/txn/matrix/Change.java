@@ -90,7 +90,11 @@ enum Change {
         return writer.statement(ops.toArray(new Op[0]));
     }
 
-    /** Applies {@code ops} to the initial rows and returns the expected map from column A to column B. */
+    /**
+     * Applies {@code ops} and returns the expected map from column A to column B.
+     *
+     * @param pairs the initial rows as alternating values of A and B; a negative B stands for NULL
+     */
     static Map<Long, @Nullable Long> expectedRows(List<Long> pairs, List<Op> ops) {
         Map<Long, @Nullable Long> rows = new TreeMap<>();
         for (int i = 0; i < pairs.size(); i += 2) {

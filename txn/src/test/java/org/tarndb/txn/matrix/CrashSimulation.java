@@ -64,9 +64,9 @@ final class CrashSimulation implements AutoCloseable {
          * Returns whether the combination is reachable. Confirming the activation also flushes an earlier writer's
          * record, so that writer cannot still be pending.
          */
-        boolean isReachable(boolean beforeTheBuild, BuildStage build) {
+        boolean isReachable(boolean beforeBuild, BuildStage build) {
             boolean settled = this == IN_PROGRESS || this == CONFIRMED || this == QUORUM_CONFIRMED;
-            return settled || !beforeTheBuild || build != BuildStage.ACTIVATED;
+            return settled || !beforeBuild || build != BuildStage.ACTIVATED;
         }
     }
 

@@ -103,7 +103,7 @@ final class DropDriver {
         }
     }
 
-    void logFailed() {
+    void failJournal() {
         ModelVersion drop = dropped;
         if (drop != null) {
             simulation.journal().reject(drop);

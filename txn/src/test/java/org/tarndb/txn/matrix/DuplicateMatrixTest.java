@@ -50,7 +50,7 @@ class DuplicateMatrixTest {
 
     private static final List<WriterOutcome> OUTCOMES = List.of(
             WriterOutcome.CONFIRMED,
-            WriterOutcome.LOG_ERROR,
+            WriterOutcome.JOURNAL_ERROR,
             WriterOutcome.ROLLBACK,
             WriterOutcome.QUORUM_CONFIRMED,
             WriterOutcome.LIMBO_TIMEOUT,

@@ -32,7 +32,7 @@ record Event(String name, Consumer<Simulation> action) {
     static final Event DROP_LOGGED = new Event(
             "the drop's record is written", simulation -> simulation.drop().logWritten());
     static final Event DROP_REJECTED = new Event(
-            "the drop's record is rejected", simulation -> simulation.drop().logFailed());
+            "the drop's record is rejected", simulation -> simulation.drop().failJournal());
     static final Event ALL_LOGGED = new Event(
             "all records are written", simulation -> simulation.journal().logAll());
 

@@ -26,7 +26,7 @@ final class JournalDriver {
         }
     }
 
-    void logFailed(WriterDriver writer) {
+    void failJournal(WriterDriver writer) {
         ModelVersion commit = writer.model.commit();
         if (commit != null && commit.kind == ModelVersion.Kind.TRANSACTION) {
             reject(commit);

@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -224,7 +225,7 @@ final class ModelBuild {
                 ? Outcome.DUPLICATE
                 : outcomes.iterator().next();
         switch (outcome) {
-            case PREPARED -> install(java.util.Objects.requireNonNull(step));
+            case PREPARED -> install(Objects.requireNonNull(step));
             case COMPLETE -> {
                 activate();
                 awaited = activation;

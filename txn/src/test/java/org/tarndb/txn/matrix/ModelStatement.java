@@ -3,6 +3,7 @@ package org.tarndb.txn.matrix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -198,7 +199,7 @@ final class ModelStatement {
         ModelVersion seen = indexVersion;
         Object oldKey = old == null ? null : writer.uniqueKey(old);
         Object newKey = row == null ? null : writer.uniqueKey(row);
-        if (seen == null || !seen.hasIndex() || java.util.Objects.equals(oldKey, newKey)) {
+        if (seen == null || !seen.hasIndex() || Objects.equals(oldKey, newKey)) {
             return;
         }
         if (oldKey != null) {

@@ -2,6 +2,7 @@ package org.tarndb.txn.matrix;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The ordered events of one participant. A schedule is an interleaving of several scripts. */
 record Script(String name, List<Event> events) {
@@ -15,7 +16,7 @@ record Script(String name, List<Event> events) {
     }
 
     record Builder(String writer, List<Event> events) {
-        private Builder add(String description, java.util.function.BiConsumer<Simulation, WriterDriver> action) {
+        private Builder add(String description, BiConsumer<Simulation, WriterDriver> action) {
             events.add(new Event(writer + ": " + description, simulation -> {
                 WriterDriver driver = simulation.writer(writer);
                 if (driver != null) {
@@ -67,9 +68,10 @@ record Script(String name, List<Event> events) {
                     "log written", (simulation, driver) -> simulation.journal().logWritten(driver));
         }
 
-        Builder logFailed() {
+        Builder failJournal() {
             return add(
-                    "log failed", (simulation, driver) -> simulation.journal().logFailed(driver));
+                    "journal failed",
+                    (simulation, driver) -> simulation.journal().failJournal(driver));
         }
 
         Builder acknowledged() {

@@ -46,9 +46,9 @@ class TwoBuildsModelTest {
     private static final int WRITERS = 3;
     private static final int KEYS = 8;
     private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1));
-    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
 
-    private static final Set<ErrorCode> EXPECTED = EnumSet.of(
+    private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
             ErrorCode.DEPENDENCY_ROLLED_BACK,
@@ -61,7 +61,7 @@ class TwoBuildsModelTest {
         for (KeyKind second : KeyKind.values()) {
             for (long seed = 0; seed < SEEDS; seed++) {
                 Run run = new Run(first, second, seed);
-                try (TestDatabase closed = run.db) {
+                try (TestDatabase ignored = run.db) {
                     run.run();
                 } catch (AssertionError | RuntimeException e) {
                     String trace = String.join("\n  ", run.trace);
@@ -83,7 +83,7 @@ class TwoBuildsModelTest {
 
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
-            db = new TestDatabase(seed, OPTIONS, STEPS, Simulation.TABLE);
+            db = new TestDatabase(seed, OPTIONS, BUILD_OPTIONS, Simulation.TABLE);
             db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
@@ -186,7 +186,7 @@ class TwoBuildsModelTest {
             Build(String name, KeyKind kind) {
                 this.name = new TableName("public", name);
                 this.kind = kind;
-                manualBuild = new ManualBuild(db.pipeline(), this.name, STEPS, db.scheduler);
+                manualBuild = new ManualBuild(db.pipeline(), this.name, BUILD_OPTIONS, db.scheduler);
             }
 
             private boolean isRegistered() {
@@ -374,7 +374,7 @@ class TwoBuildsModelTest {
                     call = null;
                     if (last.isFailed()) {
                         ErrorCode code = last.failure(TarnException.class).code();
-                        assertTrue(EXPECTED.contains(code), () -> actor.name() + " failed: " + last.failure());
+                        assertTrue(EXPECTED_ERRORS.contains(code), () -> actor.name() + " failed: " + last.failure());
                     }
                 }
             }

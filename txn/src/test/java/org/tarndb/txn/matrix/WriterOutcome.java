@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** The intended ending of a writer. Other events in the schedule can make it fail earlier. */
 enum WriterOutcome {
     CONFIRMED(false, builder -> builder.prepare().logWritten()),
-    LOG_ERROR(false, builder -> builder.prepare().logFailed()),
+    JOURNAL_ERROR(false, builder -> builder.prepare().failJournal()),
     ROLLBACK(false, Script.Builder::rollback),
     /** The writer rolls back to a savepoint and commits without the change. */
     SAVEPOINT_ROLLBACK(false, builder -> builder.rollbackToSavepoint().prepare().logWritten()),

@@ -240,7 +240,7 @@ final class FakeTable {
 
     private static void checkConsistent(JsonNode request) throws FakeDynamoDbException {
         if (!request.path("ConsistentRead").asBoolean()) {
-            throw FakeDynamoDbException.unsupported("read that is eventually consistent");
+            throw FakeDynamoDbException.unsupported("eventually consistent read");
         }
     }
 

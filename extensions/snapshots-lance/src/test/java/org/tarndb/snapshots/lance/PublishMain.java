@@ -13,7 +13,7 @@ final class PublishMain {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement sql = connection.createStatement()) {
             sql.execute("CREATE TABLE t (id INT PRIMARY KEY)");
-            for (int time = 1; time <= 2; time++) {
+            for (int attempt = 1; attempt <= 2; attempt++) {
                 try {
                     sql.executeQuery("PUBLISH TABLE t TO '" + arguments[0] + "' WITH (format = 'lance')");
                     System.out.println("published");

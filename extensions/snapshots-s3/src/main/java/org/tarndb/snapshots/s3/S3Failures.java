@@ -28,14 +28,14 @@ final class S3Failures {
         return wrap(operation, object, "", e);
     }
 
-    static IOException wrap(String operation, Object object, String remark, SdkException e) {
-        return new IOException(message(operation, object, remark, e), e);
+    static IOException wrap(String operation, Object object, String suffix, SdkException e) {
+        return new IOException(message(operation, object, suffix, e), e);
     }
 
     /**
      * Formats a failure. SDK messages are safe to include, because requests carry signatures and never the secret key.
      */
-    static String message(String operation, Object object, String remark, SdkException e) {
-        return "could not " + operation + " " + object + remark + ": " + e.getMessage();
+    static String message(String operation, Object object, String suffix, SdkException e) {
+        return "could not " + operation + " " + object + suffix + ": " + e.getMessage();
     }
 }

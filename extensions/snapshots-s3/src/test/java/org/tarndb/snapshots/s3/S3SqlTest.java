@@ -133,7 +133,7 @@ class S3SqlTest {
             SQLException error = assertThrows(SQLException.class, () -> sql.run(statement), statement);
             assertEquals(sqlState, error.getSQLState(), error.toString());
             assertTrue(String.valueOf(error.getMessage()).contains(part), error.toString());
-            assertNamesTheLocationOnce(sql, error);
+            assertMentionsLocationOnce(sql, error);
             StringWriter text = new StringWriter();
             error.printStackTrace(new PrintWriter(text));
             assertFalse(text.toString().contains(S3Server.SECRET_KEY), text.toString());
@@ -141,7 +141,7 @@ class S3SqlTest {
         }
     }
 
-    private static void assertNamesTheLocationOnce(S3SqlClient sql, SQLException error) {
+    private static void assertMentionsLocationOnce(S3SqlClient sql, SQLException error) {
         String message = String.valueOf(error.getMessage());
         assertTrue(message.split(Pattern.quote(sql.uri("")), -1).length <= 2, message);
     }
@@ -174,7 +174,7 @@ class S3SqlTest {
                         sql.run(statement);
                     } catch (SQLException e) {
                         assertTrue(List.of("58030", claimSqlState).contains(e.getSQLState()), e.toString());
-                        assertNamesTheLocationOnce(sql, e);
+                        assertMentionsLocationOnce(sql, e);
                     }
                 }
             }

@@ -80,6 +80,7 @@ public final class ExternalManifestLog implements ManifestLog {
 
     @Override
     public void unregister(ManifestTable table) {
+        // Resolving a version finalizes it, so that it stays readable without its row.
         resolver.latest(table);
         for (ManifestRow row : rows.list(table)) { // ascending, so the latest row is deleted last
             resolver.version(table, row.version());

@@ -8,7 +8,8 @@ import java.util.Set;
  * @param rowGroupBytes the encoded bytes buffered before a row group is flushed
  * @param pageBytes the target encoded size of a page, the unit of compression and pruning
  * @param pageRows the maximum number of rows per page
- * @param constants columns that repeat one long value, for which costly dictionaries and statistics are disabled
+ * @param constants the columns that have the same large value in every row; dictionaries and statistics are disabled
+ *     for them
  */
 public record ParquetOptions(int rowGroupBytes, int pageBytes, int pageRows, Set<String> constants) {
     /** The minimum that Parquet's encoders accept. */

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergErrors;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.table.IcebergScan;
 import org.tarndb.snapshots.table.IcebergSnapshot;
 import org.tarndb.snapshots.table.TableSnapshotReader;
 import org.tarndb.storage.error.Cancellation;
@@ -112,10 +113,10 @@ final class IcebergSnapshotTable implements SnapshotTable {
     }
 
     private final class Scan implements SnapshotScan {
-        private final org.tarndb.snapshots.table.IcebergScan rows;
+        private final IcebergScan rows;
         private @Nullable Object[] row = {};
 
-        Scan(org.tarndb.snapshots.table.IcebergScan rows) {
+        Scan(IcebergScan rows) {
             this.rows = rows;
         }
 

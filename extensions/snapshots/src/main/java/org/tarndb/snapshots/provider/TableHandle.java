@@ -173,7 +173,8 @@ final class TableHandle implements AutoCloseable {
     }
 
     /**
-     * A cancellation that fires one second after another, which gives a commit or a cleanup time to finish. Thread-safe.
+     * A cancellation that follows the source cancellation after one second, so that a commit or a cleanup has time to
+     * finish. Thread-safe.
      */
     private static final class GracePeriod implements AutoCloseable {
         private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);

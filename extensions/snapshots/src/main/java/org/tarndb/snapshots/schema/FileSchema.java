@@ -27,7 +27,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
     /** Derives the file schema from a table definition. */
     public static FileSchema of(TableDef table) {
-        return new Builder(table).make();
+        return new Builder(table).build();
     }
 
     public List<Integer> fieldIds() {
@@ -76,7 +76,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             table.columns().forEach(column -> usedNames.add(column.name()));
         }
 
-        FileSchema make() {
+        FileSchema build() {
             List<Integer> key = new ArrayList<>();
             if (!table.hasPrimaryKey()) {
                 key.add(FieldIds.ROW_ID);

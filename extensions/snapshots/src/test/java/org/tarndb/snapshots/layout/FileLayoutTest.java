@@ -33,8 +33,8 @@ class FileLayoutTest {
                     new ColumnDef("at", SqlType.TIMESTAMP_TZ, true, null),
                     new ColumnDef("x", SqlType.DOUBLE, true, null),
                     new ColumnDef("wide", SqlType.decimal(60, 2), true, null),
-                    new ColumnDef("fine", new SqlType(TypeKind.TIME, 9, 0), true, null),
-                    new ColumnDef("lasts", SqlType.INTERVAL_DAY_TIME, true, null)),
+                    new ColumnDef("time_nanos", new SqlType(TypeKind.TIME, 9, 0), true, null),
+                    new ColumnDef("duration", SqlType.INTERVAL_DAY_TIME, true, null)),
             List.of(0),
             "t_pkey",
             List.of());
@@ -74,9 +74,9 @@ class FileLayoutTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-                    nowhere; UNDEFINED_COLUMN
+                    missing; UNDEFINED_COLUMN
                     "Id"; UNDEFINED_COLUMN
-                    bucket(4, nowhere); UNDEFINED_COLUMN
+                    bucket(4, missing); UNDEFINED_COLUMN
                     week(day); INVALID_PARAMETER_VALUE
                     bucket(id); INVALID_PARAMETER_VALUE
                     bucket(0, id); INVALID_PARAMETER_VALUE
@@ -93,8 +93,8 @@ class FileLayoutTest {
                     bucket(4, x); DATATYPE_MISMATCH
                     truncate(4, at); DATATYPE_MISMATCH
                     wide; FEATURE_NOT_SUPPORTED
-                    bucket(4, fine); FEATURE_NOT_SUPPORTED
-                    lasts; FEATURE_NOT_SUPPORTED
+                    bucket(4, time_nanos); FEATURE_NOT_SUPPORTED
+                    duration; FEATURE_NOT_SUPPORTED
                     """)
     void rejectsInvalidPartitioning(String partitionBy, ErrorCode code) {
         TarnException failure = assertThrows(TarnException.class, () -> layout(partitionBy, null));
@@ -104,7 +104,7 @@ class FileLayoutTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-                    nowhere; UNDEFINED_COLUMN
+                    missing; UNDEFINED_COLUMN
                     id down; INVALID_PARAMETER_VALUE
                     id nulls; INVALID_PARAMETER_VALUE
                     bucket(4, id); INVALID_PARAMETER_VALUE
@@ -137,7 +137,7 @@ class FileLayoutTest {
     @Test
     void errorNamesTableAndColumn() {
         String message =
-                assertThrows(TarnException.class, () -> layout("nowhere", null)).toString();
-        assertTrue(message.contains("table \"t\"") && message.contains("nowhere"), message);
+                assertThrows(TarnException.class, () -> layout("missing", null)).toString();
+        assertTrue(message.contains("table \"t\"") && message.contains("missing"), message);
     }
 }

@@ -20,9 +20,9 @@ final class FaultyDataSource {
      *
      * @param method the name of a DataSource, Connection or PreparedStatement method
      * @param call the invocation that fails, starting at 1
-     * @param afterwards whether the call takes effect before it fails
+     * @param takesEffect whether the call takes effect before it fails
      */
-    record Fault(String method, int call, boolean afterwards, SQLException failure) {}
+    record Fault(String method, int call, boolean takesEffect, SQLException failure) {}
 
     private final DataSource real;
     private final Deque<Fault> faults = new ArrayDeque<>();
@@ -66,7 +66,7 @@ final class FaultyDataSource {
         if (fault != null) {
             faults.remove(fault);
         }
-        if (fault != null && !fault.afterwards) {
+        if (fault != null && !fault.takesEffect) {
             throw fault.failure;
         }
         Object result = invoke(target, method, args);

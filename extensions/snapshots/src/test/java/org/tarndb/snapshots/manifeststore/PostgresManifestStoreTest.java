@@ -39,8 +39,8 @@ class PostgresManifestStoreTest {
     void rejectsAsynchronousCommit() {
         Properties properties = new Properties();
         properties.setProperty("options", "-c synchronous_commit=off");
-        IOException refused = assertThrows(IOException.class, () -> open(properties));
-        assertTrue(String.valueOf(refused.getMessage()).contains("synchronous_commit"), refused.getMessage());
+        IOException error = assertThrows(IOException.class, () -> open(properties));
+        assertTrue(String.valueOf(error.getMessage()).contains("synchronous_commit"), error.getMessage());
     }
 
     @ParameterizedTest

@@ -25,27 +25,27 @@ import org.tarndb.snapshots.testkit.StoreCall.Operation;
 /** Tests concurrent PUBLISH statements on a table that is being modified. */
 class ConcurrentPublishSqlTest {
     private static final int PUBLISHERS = 6;
-    private static final int PUBLICATIONS = 4;
+    private static final int ROUNDS = 4;
 
     @TempDir
     Path directory;
 
-    private String publish() {
+    private String publishSql() {
         return "PUBLISH TABLE t TO '" + directory.resolve("published") + "'";
     }
 
-    private String count(String version) {
+    private String countSql(String version) {
         return "SELECT COUNT(*) FROM snapshot('" + directory.resolve("published") + "'" + version + ")";
     }
 
     /** Repeatedly inserts a row, publishes, and asserts that the returned version contains the row. */
     private Void writeAndPublish(String url, int publisher) throws SQLException {
         try (SqlClient sql = new SqlClient(url)) {
-            for (int i = 0; i < PUBLICATIONS; i++) {
-                int id = publisher * PUBLICATIONS + i;
+            for (int i = 0; i < ROUNDS; i++) {
+                int id = publisher * ROUNDS + i;
                 sql.run("INSERT INTO t VALUES (" + id + ")");
-                String version = sql.column("version", publish()).get(0);
-                assertEquals(List.of("1"), sql.query(count(", " + version) + " WHERE id = " + id));
+                String version = sql.column("version", publishSql()).get(0);
+                assertEquals(List.of("1"), sql.query(countSql(", " + version) + " WHERE id = " + id));
             }
         }
         return null;
@@ -65,7 +65,7 @@ class ConcurrentPublishSqlTest {
             for (Future<Void> done : threads.invokeAll(work)) {
                 done.get();
             }
-            assertEquals(List.of(String.valueOf(PUBLISHERS * PUBLICATIONS)), sql.query(count("")));
+            assertEquals(List.of(String.valueOf(PUBLISHERS * ROUNDS)), sql.query(countSql("")));
         } finally {
             threads.shutdownNow();
         }
@@ -76,7 +76,7 @@ class ConcurrentPublishSqlTest {
         String url = "jdbc:tarn:mem:publication_and_statement";
         try (SqlClient sql = new SqlClient(url);
                 SqlClient other = new SqlClient(url)) {
-            sql.run("CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1)", publish());
+            sql.run("CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1)", publishSql());
             FaultyStores.use(new ScriptedFaults().before(Operation.LIST, "", 1, () -> publishNewer(other)));
             sql.run("INSERT INTO t VALUES (2)");
             sql.run("CREATE PUBLICATION p FOR TABLE t TO 'faulty-file://" + directory.resolve("published") + "'");
@@ -88,7 +88,7 @@ class ConcurrentPublishSqlTest {
                     List.of("p|DONE"),
                     sql.query("SELECT publication_name, phase FROM information_schema.tarn_publication_runs"
                             + " WHERE publication_name = 'p'"));
-            assertEquals(List.of("3"), sql.query(count("")));
+            assertEquals(List.of("3"), sql.query(countSql("")));
         } finally {
             FaultyStores.use(new ScriptedFaults());
         }
@@ -96,7 +96,7 @@ class ConcurrentPublishSqlTest {
 
     private void publishNewer(SqlClient other) {
         try {
-            other.run("INSERT INTO t VALUES (3)", publish());
+            other.run("INSERT INTO t VALUES (3)", publishSql());
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
@@ -111,14 +111,14 @@ class ConcurrentPublishSqlTest {
         }
         copy(database, copy);
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + database)) {
-            sql.run("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", publish());
+            sql.run("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", publishSql());
         }
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + copy)) {
-            SQLException error = assertThrows(SQLException.class, () -> sql.run(publish()));
+            SQLException error = assertThrows(SQLException.class, () -> sql.run(publishSql()));
             assertEquals("40001", error.getSQLState());
             assertEquals(1611, error.getErrorCode());
             assertTrue(String.valueOf(error.getMessage()).contains("outdated copy"), error.getMessage());
-            assertEquals(List.of("2"), sql.query(count("")));
+            assertEquals(List.of("2"), sql.query(countSql("")));
         }
     }
 

@@ -147,7 +147,7 @@ class DefaultSnapshotProviderTest {
         List<List<String>> expected = new ArrayList<>();
         List<Instant> times = new ArrayList<>();
         for (int version = 1; version <= 3; version++) {
-            database.put(1, (long) version, "of version " + version);
+            database.put(1, (long) version, "version " + version);
             PublishedTable published = publish(location, 1).get(0);
             assertEquals(version, published.version());
             assertEquals(100, published.rows());
@@ -158,8 +158,8 @@ class DefaultSnapshotProviderTest {
         assertEquals(expected.get(2), rows(location, LATEST));
         for (int version = 1; version <= 3; version++) {
             assertEquals(expected.get(version - 1), rows(location, new VersionSelector.Number(version)));
-            boolean isLastOfItsMillisecond = version == 3 || !times.get(version).equals(times.get(version - 1));
-            if (isLastOfItsMillisecond) {
+            boolean isLatestAtTimestamp = version == 3 || !times.get(version).equals(times.get(version - 1));
+            if (isLatestAtTimestamp) {
                 assertEquals(expected.get(version - 1), rows(location, new VersionSelector.At(times.get(version - 1))));
             }
         }
@@ -173,7 +173,7 @@ class DefaultSnapshotProviderTest {
     void opensAnyVersionFromLatestMetadata() throws IOException {
         List<List<String>> expected = new ArrayList<>();
         for (int version = 1; version <= 3; version++) {
-            database.put(1, (long) version, "of version " + version);
+            database.put(1, (long) version, "version " + version);
             publish(at("t"), 1);
             expected.add(Rows.texts(database.decodedRows(1)));
         }
@@ -217,7 +217,7 @@ class DefaultSnapshotProviderTest {
         List<List<String>> expected = new ArrayList<>();
         for (int version = 1; version <= 4; version++) {
             for (long id = 0; id < 100; id++) {
-                database.put(1, id, "of version " + version + ", row " + id);
+                database.put(1, id, "version " + version + ", row " + id);
             }
             publish(location, 1);
             expected.add(Rows.texts(database.decodedRows(1)));
@@ -246,7 +246,7 @@ class DefaultSnapshotProviderTest {
                 snapshots
                         .expire(call, location, new RetentionPolicy(1, null), null)
                         .versions());
-        database.put(1, 1L, "after all that");
+        database.put(1, 1L, "after expiry");
         publish(location, 1);
         assertEquals(Rows.texts(database.decodedRows(1)), rows(location, LATEST));
     }
@@ -264,7 +264,7 @@ class DefaultSnapshotProviderTest {
         Path metadata = directory.resolve("t/metadata/v1.metadata.json");
         // Remove the checksum, as another Iceberg writer would.
         String json = Files.readString(metadata).replaceFirst("\"tarn-crc32c\":\"[0-9a-f]{8}\",", "");
-        Files.writeString(metadata, json.replace(property, "of.another-program"));
+        Files.writeString(metadata, json.replace(property, "unrelated.property"));
         TarnException error = assertThrows(TarnException.class, () -> snapshots.list(call, at("t")));
         assertEquals(ErrorCode.SNAPSHOT_CORRUPTED, error.code());
         String message = String.valueOf(error.getMessage());
@@ -340,12 +340,12 @@ class DefaultSnapshotProviderTest {
     void deletesOnlyOldOrphansWrittenByTarn(String kind) throws IOException {
         useStore(kind);
         for (int version = 1; version <= 3; version++) {
-            database.put(1, (long) version, "of version " + version);
+            database.put(1, (long) version, "version " + version);
             publish(at("t"), 1);
         }
         snapshots.tag(call, at("t"), "kept", new VersionSelector.Number(1));
         List<String> first = rows(at("t"), new VersionSelector.Number(1));
-        List<String> orphans = new ArrayList<>(namesOfAnotherPublication());
+        List<String> orphans = new ArrayList<>(orphanFileNames());
         orphans.add("metadata/v9.metadata.json-0b5e0f6e-0000-0000-0000-000000000000");
         List<String> unrelated = new ArrayList<>(List.of(
                 "README.txt",
@@ -354,7 +354,7 @@ class DefaultSnapshotProviderTest {
                 "data/2024/sales.parquet",
                 "metadata/schema.avro",
                 "metadata/v7.metadata.json.bak"));
-        for (String path : namesOfAnotherPublication()) {
+        for (String path : orphanFileNames()) {
             unrelated.add("data/" + path); // belongs to a nested table
             unrelated.add("metadata/" + path);
         }
@@ -365,19 +365,19 @@ class DefaultSnapshotProviderTest {
         }
         long files = files("t");
         RetentionPolicy all = new RetentionPolicy(100, null);
-        assertEquals(0, expireIn(Duration.ofHours(71), all).orphans(), "the orphans are too recent");
+        assertEquals(0, expireAfter(Duration.ofHours(71), all).orphans(), "the orphans are too recent");
         assertEquals(files, files("t"));
-        assertEquals(orphans.size(), expireIn(Duration.ofHours(73), all).orphans());
+        assertEquals(orphans.size(), expireAfter(Duration.ofHours(73), all).orphans());
         assertEquals(files - orphans.size(), files("t"));
         for (String path : unrelated) {
             assertTrue(Files.exists(directory.resolve("t").resolve(path)), path);
         }
-        assertEquals(0, expireIn(Duration.ofDays(1000), all).orphans(), "no orphans remain");
+        assertEquals(0, expireAfter(Duration.ofDays(1000), all).orphans(), "no orphans remain");
         assertEquals(first, rows(at("t"), new VersionSelector.Tag("kept")));
         assertEquals(Rows.texts(database.decodedRows(1)), rows(at("t"), LATEST));
         assertEquals(3, snapshots.list(call, at("t")).size());
 
-        ExpiredSnapshots expired = expireIn(Duration.ofDays(1000), new RetentionPolicy(1, null));
+        ExpiredSnapshots expired = expireAfter(Duration.ofDays(1000), new RetentionPolicy(1, null));
         assertEquals(List.of(1L, 0L), List.of(expired.versions(), expired.orphans()));
         assertEquals(first, rows(at("t"), new VersionSelector.Tag("kept")));
         assertEquals(Rows.texts(database.decodedRows(1)), rows(at("t"), LATEST));
@@ -387,7 +387,7 @@ class DefaultSnapshotProviderTest {
     }
 
     /** Returns the names of the existing files with different UUIDs. */
-    private List<String> namesOfAnotherPublication() throws IOException {
+    private List<String> orphanFileNames() throws IOException {
         Path table = directory.resolve("t");
         try (Stream<Path> files = Files.walk(table, 2)) {
             List<String> names = files.map(file -> table.relativize(file).toString())
@@ -400,7 +400,7 @@ class DefaultSnapshotProviderTest {
     }
 
     /** Runs expiry with the clock advanced by a duration. */
-    private ExpiredSnapshots expireIn(Duration later, RetentionPolicy policy) {
+    private ExpiredSnapshots expireAfter(Duration later, RetentionPolicy policy) {
         Clock clock = new Clock() {
             @Override
             public Instant now() {
@@ -438,7 +438,7 @@ class DefaultSnapshotProviderTest {
         assertEquals(Rows.texts(database.decodedRows(1)), rows(at("both/t"), LATEST), "by path");
         snapshots.unregister(call, at("both"), tables);
         useStore("directory");
-        database.put(1, 1L, "after that");
+        database.put(1, 1L, "after unregister");
         assertEquals(
                 List.of(3L, 3L),
                 publish(at("both"), 1, 2).stream().map(PublishedTable::version).toList());
@@ -496,7 +496,7 @@ class DefaultSnapshotProviderTest {
                 ErrorCode.INVALID_PARAMETER_VALUE,
                 code(() -> publish(
                         new SnapshotLocation(directory.resolve("t").toString(), Map.of("no_such_option", "1")), 1)));
-        manifestStore = "nothing known";
+        manifestStore = "unknown store";
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> publish(at("t"), 1)));
     }
 

@@ -71,7 +71,7 @@ class PublishedTablesSqlTest {
     @Test
     void expiryRetainsTaggedVersions() throws SQLException {
         for (int version = 1; version <= 3; version++) {
-            sql.run("UPDATE t SET name = 'of version " + version + "'");
+            sql.run("UPDATE t SET name = 'version " + version + "'");
             publish(at("t"));
         }
         sql.run("CREATE TAG first ON " + at("t") + " VERSION 1");
@@ -79,8 +79,7 @@ class PublishedTablesSqlTest {
                 1,
                 sql.query("EXPIRE SNAPSHOTS FROM " + at("t") + " RETAIN 1 VERSIONS")
                         .size());
-        assertEquals(
-                List.of("of version 1"), sql.query("SELECT DISTINCT name FROM snapshot(" + at("t") + ", 'first')"));
+        assertEquals(List.of("version 1"), sql.query("SELECT DISTINCT name FROM snapshot(" + at("t") + ", 'first')"));
         sql.fails("42704", "SELECT * FROM snapshot(" + at("t") + ", 2)");
     }
 

@@ -45,9 +45,9 @@ class LayoutFilesTest {
         table.publish("c1", null);
         assertEquals(table.expectedRows(), table.publishedRows());
         assertEquals(300, table.files().size());
-        assertEquals(1, table.peakDataFiles, "files that are written at once");
+        assertEquals(1, table.peakDataFiles, "concurrently open files");
         assertTrue(table.peakSortFiles > 1, "sorted in files: " + table.peakSortFiles);
-        assertEquals(0, table.temporaryFiles(""), "temporary files that are left");
+        assertEquals(0, table.temporaryFiles(""), "leftover temporary files");
     }
 
     @Test

@@ -109,7 +109,7 @@ public abstract class AdoptionSuite extends ProtocolSuite {
             fixture.putObjects(3);
             TestProcess reader = fixture.process("reader");
             assertTrue(reader.log().getManifestLocation(reader.table(), 2).isPresent());
-            assertTrue(fixture.row(2).isEmpty(), "a row of version 2 alone would make it the latest");
+            assertTrue(fixture.row(2).isEmpty(), "adopting only version 2 would make it the latest");
             assertEquals(3, reader.latest());
             assertTrue(reader.log().getManifestLocation(reader.table(), 3).isPresent());
             ManifestRow row = fixture.row(3).orElseThrow();
