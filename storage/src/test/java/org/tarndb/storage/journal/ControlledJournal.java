@@ -77,7 +77,7 @@ public final class ControlledJournal implements Journal {
 
     /** Rejects the pending records starting at the CSN and fails the journal permanently. */
     public void fail(long fromCsn) {
-        fail(fromCsn, new TarnException(ErrorCode.IO_ERROR, "Failed by the test from CSN " + fromCsn));
+        fail(fromCsn, new TarnException(ErrorCode.IO_ERROR, "injected journal failure at CSN " + fromCsn));
     }
 
     /** Fails the journal permanently with a specific cause, such as DISK_FULL or OUTCOME_UNKNOWN. */
@@ -117,7 +117,7 @@ public final class ControlledJournal implements Journal {
     public synchronized JournalRecord pendingRecord(long csn) {
         JournalRecord record = pending.get(csn);
         if (record == null) {
-            throw new IllegalArgumentException("no record of CSN " + csn + " is pending");
+            throw new IllegalArgumentException("no pending record with CSN " + csn);
         }
         return record;
     }

@@ -110,7 +110,7 @@ final class VersionTableView implements TableView {
             if (version.rows().isEmpty()) {
                 return Tree.empty(); // This transaction created the table.
             }
-            throw TarnException.internal("index " + index.name() + " is not in the version that is read");
+            throw TarnException.internal("index " + index.name() + " is missing from the read snapshot");
         }
         if (!found.isComplete()) {
             throw TarnException.internal("index " + index.name() + " is read while it is being built");

@@ -54,7 +54,7 @@ class DuplicateMatrixTest {
             WriterOutcome.ROLLBACK,
             WriterOutcome.QUORUM_CONFIRMED,
             WriterOutcome.LIMBO_TIMEOUT,
-            WriterOutcome.LIMBO_TIMEOUT_BEFORE_THE_LOG);
+            WriterOutcome.LIMBO_TIMEOUT_BEFORE_JOURNAL);
 
     static Stream<Arguments> cases() {
         return Stream.of(DuplicateCase.values())
@@ -65,7 +65,7 @@ class DuplicateMatrixTest {
         return switch (outcome) {
             case QUORUM_CONFIRMED -> 298;
             case LIMBO_TIMEOUT -> 158;
-            case LIMBO_TIMEOUT_BEFORE_THE_LOG, ROLLBACK -> 58;
+            case LIMBO_TIMEOUT_BEFORE_JOURNAL, ROLLBACK -> 58;
             default -> 26;
         };
     }

@@ -25,9 +25,9 @@ class OneWriterMatrixTest {
     private static int stride(WriterOutcome outcome, boolean unique) {
         int stride = switch (outcome) {
             case QUORUM_CONFIRMED -> 283;
-            case QUORUM_FASTER_THAN_THE_LOG -> 653;
+            case QUORUM_FASTER_THAN_JOURNAL -> 653;
             case LIMBO_TIMEOUT, SAVEPOINT_ROLLBACK, CONFLICT, STATEMENT_CANCELED -> 113;
-            case LIMBO_TIMEOUT_BEFORE_THE_LOG -> 53;
+            case LIMBO_TIMEOUT_BEFORE_JOURNAL -> 53;
             default -> 19;
         };
         return unique ? stride : 3 * stride;

@@ -12,10 +12,10 @@ enum WriterOutcome {
     SAVEPOINT_ROLLBACK(false, builder -> builder.rollbackToSavepoint().prepare().logWritten()),
     QUORUM_CONFIRMED(
             true, builder -> builder.prepare().logWritten().acknowledged().decisionWritten()),
-    QUORUM_FASTER_THAN_THE_LOG(
+    QUORUM_FASTER_THAN_JOURNAL(
             true, builder -> builder.prepare().acknowledged().logWritten().decisionWritten()),
     LIMBO_TIMEOUT(true, builder -> builder.prepare().logWritten().timeOut()),
-    LIMBO_TIMEOUT_BEFORE_THE_LOG(true, builder -> builder.prepare().timeOut()),
+    LIMBO_TIMEOUT_BEFORE_JOURNAL(true, builder -> builder.prepare().timeOut()),
     /** The writer takes a {@code REPEATABLE READ} snapshot first and fails if its row changes afterward. */
     CONFLICT(false, builder -> builder.prepare().logWritten()),
     /** The writer's statement is canceled if it is blocked. */

@@ -203,7 +203,7 @@ class LanceFormatTest {
         define(50);
         List<List<String>> versions = new ArrayList<>();
         for (int version = 1; version <= 4; version++) {
-            database.put(1, (long) version, "of version " + version);
+            database.put(1, (long) version, "version " + version);
             database.remove(1, database.keys(1).get(10));
             assertEquals(version, publish(1).version());
             versions.add(expected(1));

@@ -76,7 +76,7 @@ class LancePublishSqlTest {
     void publishesSuccessiveVersions(String store) throws SQLException, IOException {
         String options = store.replace("DIR", directory.toString()) + ")";
         for (int version = 1; version <= 3; version++) {
-            sql.run("UPDATE t SET name = 'of version " + version + "' WHERE id = 1");
+            sql.run("UPDATE t SET name = 'version " + version + "' WHERE id = 1");
             String published =
                     sql.query("PUBLISH TABLE t" + to("t.lance") + options).get(0);
             assertTrue(published.matches("t\\|.*/t\\.lance/?\\|" + version + "\\|1\\|3\\|[0-9]+"), published);

@@ -65,14 +65,14 @@ public final class IntegerColumnReader implements AutoCloseable {
         Map<Integer, FileColumn> byId = Map.of(column.fieldId(), column);
         ParquetFile file = ParquetFile.open(name, reader, byId, List.of(range));
         PrimitiveType field = file.fields().get(column.fieldId());
-        if (field == null || !isNumber(field) || !isPlain(file, field)) {
+        if (field == null || !isRequiredInteger(field) || !isPlain(file, field)) {
             file.close();
             return Optional.empty();
         }
         return Optional.of(new IntegerColumnReader(file, field));
     }
 
-    private static boolean isNumber(PrimitiveType field) {
+    private static boolean isRequiredInteger(PrimitiveType field) {
         PrimitiveTypeName type = field.getPrimitiveTypeName();
         return field.isRepetition(Repetition.REQUIRED)
                 && (type == PrimitiveTypeName.INT64 || type == PrimitiveTypeName.INT32);

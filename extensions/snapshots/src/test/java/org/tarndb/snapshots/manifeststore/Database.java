@@ -41,7 +41,7 @@ enum Database {
         return JdbcManifestStoreOptions.defaults().withTable("manifests_" + COUNT.incrementAndGet());
     }
 
-    /** Rows in Tarn and in PostgreSQL; they are shared by many tests, with tables of their own. */
+    /** Returns stores backed by PostgreSQL if external programs are enabled, and by Tarn otherwise. */
     static Stream<StorePair> pairs() {
         return Stream.of(ExternalPrograms.ENABLED ? POSTGRESQL : TARN).map(database -> {
             String url = database.newUrl();
