@@ -195,7 +195,7 @@ public final class IntegerColumnReader implements AutoCloseable {
     }
 
     /** Returns the value of the current row. */
-    public long number() {
+    public long value() {
         return valueAt(index);
     }
 
@@ -209,7 +209,7 @@ public final class IntegerColumnReader implements AutoCloseable {
      *
      * @throws TarnException SNAPSHOT_CORRUPTED on a mismatch
      */
-    public void check(long rows) {
+    public void checkRowCount(long rows) {
         file.check(rows);
     }
 

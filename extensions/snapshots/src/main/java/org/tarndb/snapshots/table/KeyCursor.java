@@ -159,7 +159,7 @@ interface KeyCursor extends AutoCloseable {
         @Override
         public boolean moveTo(byte[] key) {
             long target = (Long) codec.decode(key)[0];
-            return reader.seek(target) && reader.number() == target;
+            return reader.seek(target) && reader.value() == target;
         }
 
         @Override

@@ -15,24 +15,24 @@ public record PublishJob(UUID id, String databaseId, DatabaseVersion version, Li
     /**
      * A table and its destination.
      *
-     * @param table the destination key prefix, with a trailing slash
+     * @param prefix the destination key prefix, with a trailing slash
      */
-    public record Target(long tableId, String table, LayoutOptions layout) {
+    public record Target(long tableId, String prefix, LayoutOptions layout) {
         /** Creates an unpartitioned target in row key order. */
-        public Target(long tableId, String table) {
-            this(tableId, table, LayoutOptions.NONE);
+        public Target(long tableId, String prefix) {
+            this(tableId, prefix, LayoutOptions.NONE);
         }
 
         public Target {
-            if (!table.endsWith("/")) {
-                throw new IllegalArgumentException("prefix \"" + table + "\" must end with a slash");
+            if (!prefix.endsWith("/")) {
+                throw new IllegalArgumentException("prefix \"" + prefix + "\" must end with a slash");
             }
         }
     }
 
     public PublishJob {
         targets = List.copyOf(targets);
-        if (targets.isEmpty() || targets.stream().map(Target::table).distinct().count() < targets.size()) {
+        if (targets.isEmpty() || targets.stream().map(Target::prefix).distinct().count() < targets.size()) {
             throw new IllegalArgumentException("targets must be non-empty and have distinct locations");
         }
     }

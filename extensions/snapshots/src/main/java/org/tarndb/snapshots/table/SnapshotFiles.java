@@ -141,7 +141,7 @@ final class SnapshotFiles {
 
     private static void check(IntegerColumnReader numbers, long rows) {
         try {
-            numbers.check(rows);
+            numbers.checkRowCount(rows);
         } catch (TarnException e) {
             numbers.close();
             throw e;

@@ -239,7 +239,7 @@ public final class TableSnapshotWriter {
         }
 
         private String locationOf(Target target) {
-            return store + target.table().substring(0, target.table().length() - 1);
+            return store + target.prefix().substring(0, target.prefix().length() - 1);
         }
     }
 }

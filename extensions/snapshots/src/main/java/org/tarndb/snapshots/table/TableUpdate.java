@@ -65,7 +65,7 @@ final class TableUpdate {
 
     /** Starts an attempt from the latest version in the log. */
     static TableUpdate begin(PublishContext context, PublishJob.Target target, MetadataLog log) {
-        return new TableUpdate(context, target, new PublishedTableOperations(context.store(), log, target.table()));
+        return new TableUpdate(context, target, new PublishedTableOperations(context.store(), log, target.prefix()));
     }
 
     private static TableDef requireTable(PublishJob job, PublishJob.Target target) {
@@ -87,7 +87,7 @@ final class TableUpdate {
     private static TarnException noTable(PublishJob job, PublishJob.Target target) {
         return new TarnException(
                 ErrorCode.UNDEFINED_TABLE,
-                "table with ID " + target.tableId() + " for \"" + target.table() + "\" does not exist at CSN "
+                "table with ID " + target.tableId() + " for \"" + target.prefix() + "\" does not exist at CSN "
                         + job.version().csn());
     }
 
@@ -210,7 +210,7 @@ final class TableUpdate {
         }
         cache.put(operations.location(), snapshot.snapshotId(), source.table().id(), job.version());
         return new PublishResult(
-                target.table(),
+                target.prefix(),
                 versionOf(snapshot),
                 snapshot.snapshotId(),
                 kind,

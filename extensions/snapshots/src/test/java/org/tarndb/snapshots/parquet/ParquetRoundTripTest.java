@@ -241,7 +241,7 @@ class ParquetRoundTripTest {
                     .orElseThrow()) {
                 while (reader.next()) {
                     returned++;
-                    assertEquals(reader.position() * 3 - 7_000, reader.number(), "seed " + seed);
+                    assertEquals(reader.position() * 3 - 7_000, reader.value(), "seed " + seed);
                     unseen.clear((int) reader.position());
                 }
             }
@@ -278,7 +278,7 @@ class ParquetRoundTripTest {
                     if (next != null && next.getKey() <= high) {
                         String context = "seed " + seed + ", " + target;
                         assertTrue(found, context);
-                        assertEquals(next.getKey(), reader.number(), context);
+                        assertEquals(next.getKey(), reader.value(), context);
                         assertEquals(next.getValue(), reader.position(), context);
                     }
                 }

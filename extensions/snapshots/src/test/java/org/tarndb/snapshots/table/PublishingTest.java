@@ -83,7 +83,7 @@ class PublishingTest {
     }
 
     private TableSnapshotReader reader(Target target) {
-        return TableSnapshotReader.open(store, log(), target.table());
+        return TableSnapshotReader.open(store, log(), target.prefix());
     }
 
     private static List<String> rows(TableSnapshotReader reader, IcebergSnapshot snapshot) {
@@ -423,11 +423,11 @@ class PublishingTest {
         List<PublishResult> both = publish(racing, T, U);
         assertEquals(2, both.get(0).version(), "T was not published by the attempt that lost U");
         assertEquals(3, both.get(1).version());
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log, T.table());
+        TableSnapshotReader reader = TableSnapshotReader.open(store, log, T.prefix());
         assertEquals(expectedRows(), rows(reader, reader.current().orElseThrow()));
         assertEquals(
                 reader.current().orElseThrow().publicationId(),
-                TableSnapshotReader.open(store, log, U.table())
+                TableSnapshotReader.open(store, log, U.prefix())
                         .current()
                         .orElseThrow()
                         .publicationId());
@@ -440,11 +440,11 @@ class PublishingTest {
         List<String> first = expectedRows();
         database.put(1, 1L, "changed");
         publish();
-        TableSnapshotReader reader = TableSnapshotReader.open(store, log(), T.table(), 1);
+        TableSnapshotReader reader = TableSnapshotReader.open(store, log(), T.prefix(), 1);
         assertEquals(first, rows(reader, reader.current().orElseThrow()));
         assertEquals(
                 ErrorCode.SNAPSHOT_NOT_FOUND,
-                assertThrows(TarnException.class, () -> TableSnapshotReader.open(store, log(), T.table(), 3))
+                assertThrows(TarnException.class, () -> TableSnapshotReader.open(store, log(), T.prefix(), 3))
                         .code());
     }
 
