@@ -20,7 +20,10 @@ final class BuildScripts {
 
     private BuildScripts() {}
 
-    /** Returns the first {@code after} events of {@link #FINISH}, followed by {@code events} and a journal write. */
+    /**
+     * Returns the first {@code after} events of {@link #FINISH}, followed by {@code events}, the end of any step that
+     * is still running, and a journal write.
+     */
     static Script interrupted(int after, Event... events) {
         List<Event> all = new ArrayList<>(FINISH.events().subList(0, after));
         all.addAll(List.of(events));

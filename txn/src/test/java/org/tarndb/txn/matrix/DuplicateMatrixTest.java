@@ -24,18 +24,18 @@ class DuplicateMatrixTest {
     private static final List<Long> WITH_NULLS = List.of(2L, -1L, 4L, 40L, 6L, -1L, 8L, 80L);
 
     private enum DuplicateCase {
-        D1_D2_KEY_OF_A_ROW_ON_THE_LEFT(Change.ROWS, new Op.Insert(5, 20L)),
-        D1_D2_KEY_OF_A_ROW_ON_THE_RIGHT(Change.ROWS, new Op.Insert(3, 80L)),
+        D1_D2_DUPLICATES_EARLIER_ROW(Change.ROWS, new Op.Insert(5, 20L)),
+        D1_D2_DUPLICATES_LATER_ROW(Change.ROWS, new Op.Insert(3, 80L)),
         D1_D2_UPDATE_TO_THE_KEY_OF_ANOTHER_ROW(Change.ROWS, new Op.Update(4, 60L)),
         D7_ONE_OF_TWO_ROWS_IS_CHANGED(WITH_DUPLICATE, new Op.Update(8, 80L)),
         D7_ONE_OF_TWO_ROWS_IS_DELETED(WITH_DUPLICATE, new Op.Delete(4)),
         D7_ONE_OF_TWO_ROWS_KEEPS_ITS_KEY(WITH_DUPLICATE, new Op.Touch(4)),
         D7_ANOTHER_ROW_IS_CHANGED(WITH_DUPLICATE, new Op.Update(6, 61L)),
-        D9_KEYS_CHANGE_PLACES(Change.ROWS, new Op.Update(4, 80L), new Op.Update(8, 40L)),
+        D9_SWAP_KEYS(Change.ROWS, new Op.Update(4, 80L), new Op.Update(8, 40L)),
         D9_KEY_FREED_AND_TAKEN(Change.ROWS, new Op.Delete(8), new Op.Update(2, 80L)),
         D10_SAME_KEY_AGAIN(Change.ROWS, new Op.Update(4, 40L)),
         D10_DELETED_AND_INSERTED_AGAIN(Change.ROWS, new Op.Move(4, 5)),
-        D11_NULL_BESIDE_NULL(WITH_NULLS, new Op.Update(4, null), new Op.Insert(7, null)),
+        D11_MULTIPLE_NULLS(WITH_NULLS, new Op.Update(4, null), new Op.Insert(7, null)),
         D11_NULL_BECOMES_A_KEY(WITH_NULLS, new Op.Update(6, 100L), new Op.Update(2, 90L)),
         TWO_NEW_ROWS_WITH_ONE_KEY(Change.ROWS, new Op.Insert(3, 100L), new Op.Insert(7, 100L));
 

@@ -92,7 +92,6 @@ final class DataFiles {
         return bytes;
     }
 
-    /** Deletes the files. */
     void discard() {
         for (DataFile file : dataFiles()) {
             try {

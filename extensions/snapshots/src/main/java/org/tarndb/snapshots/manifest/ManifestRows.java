@@ -18,12 +18,12 @@ final class ManifestRows {
     }
 
     Optional<ManifestRow> get(ManifestTable table, long version) {
-        return perform("read a row of", table, () -> store.get(table.base(), version))
+        return perform("read a row for", table, () -> store.get(table.base(), version))
                 .map(row -> requireSameFormat(table, row));
     }
 
     Optional<ManifestRow> latest(ManifestTable table) {
-        return perform("read the latest row of", table, () -> store.getLatestVersion(table.base()))
+        return perform("read the latest row for", table, () -> store.getLatestVersion(table.base()))
                 .map(row -> requireSameFormat(table, row));
     }
 
@@ -40,27 +40,27 @@ final class ManifestRows {
     }
 
     List<ManifestRow> list(ManifestTable table) {
-        return perform("list the rows of", table, () -> store.list(table.base()));
+        return perform("list the rows for", table, () -> store.list(table.base()));
     }
 
     /** Submits the claims. {@code table} is used only in error messages. */
     boolean putIfNotExists(ManifestTable table, List<ManifestClaim> claims) {
-        return perform("add a row of", table, () -> store.putIfNotExists(claims));
+        return perform("add a row for", table, () -> store.putIfNotExists(claims));
     }
 
     boolean putIfExists(ManifestTable table, ManifestRow row, String expectedPath) {
-        return perform("change a row of", table, () -> store.putIfExists(row, expectedPath));
+        return perform("change a row for", table, () -> store.putIfExists(row, expectedPath));
     }
 
     void delete(ManifestTable table, ManifestRow row) {
-        perform("delete a row of", table, () -> {
+        perform("delete a row for", table, () -> {
             store.delete(table.base(), row.version(), row.path());
             return true;
         });
     }
 
     void deleteAll(ManifestTable table) {
-        perform("delete the rows of", table, () -> {
+        perform("delete the rows for", table, () -> {
             store.delete(table.base());
             return true;
         });

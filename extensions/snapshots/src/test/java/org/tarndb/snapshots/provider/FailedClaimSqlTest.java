@@ -62,7 +62,7 @@ class FailedClaimSqlTest {
         return "faulty-file://" + root() + "/" + table;
     }
 
-    private String publish(String manifestStore) {
+    private String publishSql(String manifestStore) {
         String store = manifestStore.equals("directory") ? "test:directory:" + root().resolve("rows") : manifestStore;
         return "PUBLISH TABLE t, u, v TO 'faulty-file://" + root() + "' WITH (manifest_store = '" + store + "')";
     }
@@ -107,26 +107,26 @@ class FailedClaimSqlTest {
 
     @Test
     void rejectedClaimLeavesNoFiles() throws Exception {
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         change();
         Set<String> before = files();
         for (int attempt = 0; attempt < 3; attempt++) {
             FaultyStores.use(rejecting(Operation.PUT_IF_ABSENT, "/metadata/v"));
-            sql.fails("58030", publish("object_store"));
+            sql.fails("58030", publishSql("object_store"));
             FaultyStores.use(new ScriptedFaults());
             assertEquals(before, files());
         }
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         assertPublished(true, true, true);
     }
 
     @Test
     void stagingFailureLeavesNoFiles() throws Exception {
-        sql.run(publish("directory"));
+        sql.run(publishSql("directory"));
         change();
         Set<String> before = files();
         FaultyStores.use(rejecting(Operation.PUT, "v/metadata/v"));
-        sql.fails("58030", publish("directory"));
+        sql.fails("58030", publishSql("directory"));
         FaultyStores.use(new ScriptedFaults());
         assertEquals(before, files());
         assertPublished(false, false, false);
@@ -135,36 +135,36 @@ class FailedClaimSqlTest {
     /** Simulates a read-only file system. */
     @Test
     void lockFailureIsDefiniteAndLeavesNoFiles() throws Exception {
-        sql.run(publish("directory"));
+        sql.run(publishSql("directory"));
         change();
         Set<String> before = files();
         Path lock = root().resolve("rows/lock");
         Files.delete(lock);
         Files.createDirectories(lock.resolve("x"));
-        sql.fails("58030", publish("directory"));
+        sql.fails("58030", publishSql("directory"));
         assertEquals(before, files());
     }
 
     @Test
     void partialFailureListsStatusOfEachTable() throws Exception {
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         change();
         FaultyStores.use(rejecting(Operation.PUT_IF_ABSENT, "u/metadata/v"));
         assertContains(
-                sql.fails("58030", publish("object_store")),
+                sql.fails("58030", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ", "
                         + uri("v").substring("faulty-".length()) + ".");
         FaultyStores.use(new ScriptedFaults());
         assertPublished(true, false, false);
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         assertPublished(true, true, true);
     }
 
     /** Simulates a canceled statement whose grace period has ended. */
     @Test
     void canceledCleanupDoesNotMaskError() throws Exception {
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         change();
         ScriptedFaults faults = rejecting(Operation.PUT_IF_ABSENT, "u/metadata/v");
         faults.before(Operation.DELETE, "", ScriptedFaults.ALWAYS, () -> {
@@ -172,18 +172,18 @@ class FailedClaimSqlTest {
         });
         FaultyStores.use(faults);
         assertContains(
-                sql.fails("58030", publish("object_store")),
+                sql.fails("58030", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".");
     }
 
     @Test
     void unknownOutcomeKeepsFilesOfThatTableOnly() throws Exception {
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         change();
         Set<String> before = files();
         FaultyStores.use(new ScriptedFaults().fail(Operation.PUT_IF_ABSENT, "u/metadata/v", ScriptedFaults.ALWAYS));
         assertContains(
-                sql.fails("08007", publish("object_store")),
+                sql.fails("08007", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".",
                 "Outcome unknown: " + uri("u").substring("faulty-".length()) + ".",
                 "Not published: " + uri("v").substring("faulty-".length()) + ".");
@@ -195,7 +195,7 @@ class FailedClaimSqlTest {
 
     @Test
     void failureDuringRetryListsPublishedTables() throws Exception {
-        sql.run(publish("object_store"));
+        sql.run(publishSql("object_store"));
         change();
         Path taken = root().resolve("u/metadata/v2.metadata.json");
         ScriptedFaults faults = new ScriptedFaults();
@@ -205,7 +205,7 @@ class FailedClaimSqlTest {
         });
         FaultyStores.use(faults);
         assertContains(
-                sql.fails("58030", publish("object_store")),
+                sql.fails("58030", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ", " + uri("v").substring("faulty-".length())
                         + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ".");
@@ -216,10 +216,10 @@ class FailedClaimSqlTest {
     @ValueSource(strings = {"object_store", "directory"})
     void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
         ScriptedFaults noFaults = new ScriptedFaults();
-        sql.run(publish(manifestStore));
+        sql.run(publishSql(manifestStore));
         change();
         FaultyStores.use(noFaults);
-        sql.run(publish(manifestStore));
+        sql.run(publishSql(manifestStore));
         int calls = noFaults.calls().size();
         FaultyStores.use(new ScriptedFaults());
         for (int call = 0; call < calls; call++) {
@@ -238,18 +238,18 @@ class FailedClaimSqlTest {
 
     private void faultAt(String manifestStore, Fault fault) throws SQLException {
         locationCount++;
-        sql.run(publish(manifestStore));
+        sql.run(publishSql(manifestStore));
         change();
         ScriptedFaults faults = new ScriptedFaults();
         fault.addTo(faults);
         FaultyStores.use(faults);
         try {
-            sql.run(publish(manifestStore));
+            sql.run(publishSql(manifestStore));
         } catch (SQLException e) {
             assertTrue(Set.of("58030", "08007").contains(e.getSQLState()), e::toString);
         }
         FaultyStores.use(new ScriptedFaults());
-        sql.run(publish(manifestStore));
+        sql.run(publishSql(manifestStore));
         assertPublished(true, true, true);
         assertReadable();
     }
