@@ -3,7 +3,6 @@ package org.tarndb.jdbc;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Properties;
 
 /** The Tarn version, read from a resource that the Maven build fills in. */
@@ -15,7 +14,7 @@ final class Version {
     private Version() {}
 
     private static int part(int index) {
-        return Integer.parseInt(List.of(TEXT.split("[.-]", -1)).get(index));
+        return Integer.parseInt(TEXT.split("[.-]", -1)[index]);
     }
 
     private static String read() {

@@ -155,19 +155,19 @@ class ConcurrentUseTest {
     @Test
     void interruptEndsWaitAndKeepsFlag() throws Exception {
         Thread[] thread = new Thread[1];
-        boolean[] flagKept = new boolean[1];
+        boolean[] interruptPreserved = new boolean[1];
         Future<?> work = executor.submit(() -> {
             thread[0] = Thread.currentThread();
             thread[0].interrupt();
             try (Statement statement = waiter.createStatement()) {
                 return statement.executeUpdate(UPDATE);
             } finally {
-                flagKept[0] = Thread.interrupted();
+                interruptPreserved[0] = Thread.interrupted();
             }
         });
         SQLException e = failsAfter(work, () -> {});
         assertEquals("57014", e.getSQLState());
-        assertTrue(flagKept[0], "the interrupt flag must be preserved");
+        assertTrue(interruptPreserved[0], "the interrupt flag must be preserved");
         holder.rollback();
         assertEquals(1, run(waiter, UPDATE));
     }

@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
@@ -43,10 +44,10 @@ class ConditionalSchemaChangeTest {
         observer = DriverManager.getConnection(url);
         run(
                 first,
-                "CREATE TABLE t (id INT PRIMARY KEY, v INT, CONSTRAINT positive CHECK (v > 0), CONSTRAINT once UNIQUE (v))");
+                "CREATE TABLE t (id INT PRIMARY KEY, v INT, CONSTRAINT positive CHECK (v > 0), CONSTRAINT unique_v UNIQUE (v))");
         run(first, "CREATE TABLE child (id INT, CONSTRAINT parent FOREIGN KEY (id) REFERENCES t (id))");
         run(first, "CREATE INDEX by_v ON t (v)");
-        run(first, "CREATE SCHEMA empty_one");
+        run(first, "CREATE SCHEMA empty_schema");
         run(first, "INSERT INTO t VALUES (1, 1)");
     }
 
@@ -70,10 +71,10 @@ class ConditionalSchemaChangeTest {
                 "ALTER TABLE t ADD COLUMN IF NOT EXISTS w INT | 42701",
                 "DROP TABLE IF EXISTS child | 42P01",
                 "DROP INDEX IF EXISTS by_v | 42704",
-                "DROP SCHEMA IF EXISTS empty_one | 3F000",
+                "DROP SCHEMA IF EXISTS empty_schema | 3F000",
                 "ALTER TABLE t DROP COLUMN IF EXISTS v CASCADE | 42703",
                 "ALTER TABLE t DROP CONSTRAINT IF EXISTS positive | 42704",
-                "ALTER TABLE t DROP CONSTRAINT IF EXISTS once | 42704",
+                "ALTER TABLE t DROP CONSTRAINT IF EXISTS unique_v | 42704",
                 "ALTER TABLE child DROP CONSTRAINT IF EXISTS parent | 42704"
             })
     void waitsAndRechecksCondition(String conditional, String state) throws Exception {
@@ -98,7 +99,7 @@ class ConditionalSchemaChangeTest {
                 "CREATE INDEX i ON t (v) | 42710",
                 "CREATE SCHEMA n | 42710",
                 "DROP INDEX by_v | 42704",
-                "ALTER TABLE t DROP CONSTRAINT once | 42704"
+                "ALTER TABLE t DROP CONSTRAINT unique_v | 42704"
             })
     void unconditionalDdlSucceedsAfterOtherRollsBack(String plain, String state) throws Exception {
         List<Object> before = column(observer, NAMES);
@@ -109,7 +110,7 @@ class ConditionalSchemaChangeTest {
         first.rollback();
         assertEquals("", outcome.get());
         List<Object> after = column(observer, NAMES);
-        assertEquals(false, after.equals(before));
+        assertNotEquals(before, after);
 
         assertState(state, () -> run(first, plain));
         first.rollback();

@@ -125,8 +125,8 @@ class DatabaseLifecycleTest {
             assertTrue(isLockedForOtherProcesses());
         }
         assertFalse(isLockedForOtherProcesses());
-        try (Connection again = connect(url())) {
-            assertEquals(List.of(1), ids(again));
+        try (Connection reopened = connect(url())) {
+            assertEquals(List.of(1), ids(reopened));
         }
     }
 

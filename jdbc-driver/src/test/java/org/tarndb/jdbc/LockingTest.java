@@ -146,7 +146,7 @@ class LockingTest {
         } finally {
             threads.shutdown();
         }
-        assertEquals(40, done.size(), "each job once: " + done);
+        assertEquals(40, done.size(), "each job should be processed once: " + done);
         assertEquals(40, List.copyOf(new HashSet<>(done)).size());
         assertEquals(List.of(0L), column(a, "SELECT COUNT(*) FROM job WHERE state = 'new'"));
     }

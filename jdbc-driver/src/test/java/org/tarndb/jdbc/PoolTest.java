@@ -65,8 +65,8 @@ class PoolTest {
                         threads * rounds, column(connection, "SELECT id FROM t").size());
             }
         }
-        try (HikariDataSource again = new HikariDataSource(config("jdbc:tarn:" + directory, 1));
-                Connection connection = again.getConnection()) {
+        try (HikariDataSource reopened = new HikariDataSource(config("jdbc:tarn:" + directory, 1));
+                Connection connection = reopened.getConnection()) {
             assertEquals(120, column(connection, "SELECT id FROM t").size());
         }
     }

@@ -63,8 +63,8 @@ class SmallHeapTest {
                 writer.join();
                 verify(reader, committed.get());
             }
-            try (Connection again = DriverManager.getConnection(arguments[0])) {
-                verify(again, committed.get());
+            try (Connection reopened = DriverManager.getConnection(arguments[0])) {
+                verify(reopened, committed.get());
             }
             System.out.println("done");
         }

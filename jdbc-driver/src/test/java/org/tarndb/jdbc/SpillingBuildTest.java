@@ -37,11 +37,11 @@ import org.tarndb.txn.Database;
 /** Tests index builds that exceed their memory limit and spill to disk, including when the disk is full. */
 @Timeout(60)
 class SpillingBuildTest {
-    private static final int LENGTH = 8000;
+    private static final int KEY_LENGTH = 8000;
     private static final String ONLINE = "CREATE UNIQUE INDEX i ON t (v) ONLINE WITH (memory = '1MB')";
     private static final String VIEW = " FROM information_schema.tarn_index_builds ORDER BY started, id";
-    private static final Path SIMULATED = Path.of("/db").toAbsolutePath();
-    private static final Path SIMULATED_TEMPORARY = SIMULATED.resolve("tmp");
+    private static final Path DATABASE_DIRECTORY = Path.of("/db").toAbsolutePath();
+    private static final Path TEMP_DIRECTORY = DATABASE_DIRECTORY.resolve("tmp");
 
     @TempDir
     private Path directory;
@@ -64,7 +64,7 @@ class SpillingBuildTest {
     private void openSimulated(FileSystem fileSystem) throws SQLException {
         DatabaseRegistry.registerInMemory(
                 "spilling",
-                (url, options) -> Database.open(SIMULATED, Env.system().withFiles(fileSystem), options));
+                (url, options) -> Database.open(DATABASE_DIRECTORY, Env.system().withFiles(fileSystem), options));
         connection = DriverManager.getConnection("jdbc:tarn:mem:spilling");
     }
 
@@ -118,7 +118,7 @@ class SpillingBuildTest {
         assertEquals(
                 List.of(),
                 files.allFiles().stream()
-                        .filter(file -> file.startsWith(SIMULATED_TEMPORARY))
+                        .filter(file -> file.startsWith(TEMP_DIRECTORY))
                         .toList());
     }
 
@@ -126,11 +126,11 @@ class SpillingBuildTest {
     void buildsIndexTenTimesItsMemoryLimit() throws SQLException, IOException {
         int rows = 1_300;
         openOnRealFiles(";sync=off");
-        fill(rows, LENGTH);
+        fill(rows, KEY_LENGTH);
         run(connection, ONLINE);
         assertEquals(List.of("DONE"), view("phase"));
         long spilled = (Long) view("spilled_bytes").get(0);
-        assertTrue(spilled > (long) rows * LENGTH && spilled < 2L * rows * LENGTH, "spilled " + spilled);
+        assertTrue(spilled > (long) rows * KEY_LENGTH && spilled < 2L * rows * KEY_LENGTH, "spilled " + spilled);
         assertEquals(List.of(), list(directory.resolve("tmp")));
         assertConsistent(rows);
     }
@@ -162,13 +162,9 @@ class SpillingBuildTest {
             })
     void failsCleanlyWhenDiskIsFull(String sql, int successfulWrites, boolean online) throws SQLException {
         int rows = 320;
-        fill(rows, LENGTH);
+        fill(rows, KEY_LENGTH);
         files.fail(
-                Operation.WRITE,
-                SIMULATED_TEMPORARY + "/*",
-                successfulWrites,
-                SimulatedFileSystem.ALWAYS,
-                Fault.DISK_FULL);
+                Operation.WRITE, TEMP_DIRECTORY + "/*", successfulWrites, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         assertState("53100", () -> run(connection, sql));
         assertEquals(online ? List.of("FAILED 53100") : List.of(), view("phase || ' ' || sql_state"));
         assertEquals(
@@ -189,9 +185,9 @@ class SpillingBuildTest {
     @Test
     void failedReindexKeepsOldIndex() throws SQLException {
         int rows = 320;
-        fill(rows, LENGTH);
+        fill(rows, KEY_LENGTH);
         run(connection, ONLINE);
-        files.fail(Operation.WRITE, SIMULATED_TEMPORARY + "/*", 5, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+        files.fail(Operation.WRITE, TEMP_DIRECTORY + "/*", 5, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         assertState("53100", () -> run(connection, "REINDEX INDEX i ONLINE WITH (memory = '1MB')"));
         assertEquals(List.of("INDEX DONE", "REINDEX FAILED"), view("kind || ' ' || phase"));
         assertNoTemporaryFiles();
@@ -225,7 +221,7 @@ class SpillingBuildTest {
             enabled = true;
         }
 
-        void awaitFirst() throws InterruptedException {
+        void awaitBlocked() throws InterruptedException {
             reached.await();
         }
 
@@ -236,8 +232,7 @@ class SpillingBuildTest {
         }
 
         private boolean isReadOfTemporary(Object[] openArguments) {
-            return ((Path) openArguments[0]).startsWith(SIMULATED_TEMPORARY)
-                    && openArguments[1] == FileSystem.OpenMode.READ;
+            return ((Path) openArguments[0]).startsWith(TEMP_DIRECTORY) && openArguments[1] == FileSystem.OpenMode.READ;
         }
     }
 
@@ -250,14 +245,14 @@ class SpillingBuildTest {
     @ValueSource(booleans = {true, false})
     void pausesOrCancelsDuringSort(boolean pause) throws SQLException, InterruptedException {
         int rows = 320;
-        fill(rows, LENGTH);
+        fill(rows, KEY_LENGTH);
         try (MergeBlocker held = merges) {
             held.hold();
             run(connection, ONLINE.replace("ONLINE", "ONLINE NOWAIT"));
-            held.awaitFirst();
+            held.awaitBlocked();
             assertEquals(List.of("SORTING"), view("phase"));
             long spilled = (Long) view("spilled_bytes").get(0);
-            assertTrue(spilled > (long) rows * LENGTH, "all entries should be spilled: " + spilled);
+            assertTrue(spilled > (long) rows * KEY_LENGTH, "all entries should be spilled: " + spilled);
             if (pause) {
                 run(connection, "ALTER INDEX i PAUSE BUILD");
             } else {

@@ -240,7 +240,7 @@ class StatementTest {
         assertTrue(second.next());
         statement.closeOnCompletion();
         second.close();
-        assertFalse(statement.isClosed(), "the first result set is open");
+        assertFalse(statement.isClosed(), "should stay open until the first result set is closed");
         statement.close();
         assertTrue(first.isClosed());
     }

@@ -113,7 +113,7 @@ class SynchronousTest {
     }
 
     /** Waits until the commit is waiting for the quorum, which happens shortly after the record is appended. */
-    private static void awaitWaitsForQuorum(Connection connection) throws SQLException {
+    private static void awaitBlockedOnQuorum(Connection connection) throws SQLException {
         List<@Nullable Object> reasons;
         do {
             reasons = column(connection, "SELECT waits_for FROM information_schema.tarn_limbo");
@@ -172,7 +172,7 @@ class SynchronousTest {
             quorum.recordAppended = new CountDownLatch(1);
             CompletableFuture<Void> commit = commitInBackground(writer);
             quorum.recordAppended.await();
-            awaitWaitsForQuorum(other);
+            awaitBlockedOnQuorum(other);
             assertEquals("unknown", status(other, id));
             assertEquals(
                     List.of(List.of(id, "TRANSACTION", "YES", 2L, "QUORUM", true)),
@@ -301,7 +301,7 @@ class SynchronousTest {
 
     @Test
     void lockViewShowsWaiterAndHolder() throws Exception {
-        String url = "jdbc:tarn:mem:locksShowWhoWaits;lock_timeout=1min";
+        String url = "jdbc:tarn:mem:lockView;lock_timeout=1min";
         try (Connection holder = DriverManager.getConnection(url);
                 Connection waiter = DriverManager.getConnection(url);
                 Connection observer = DriverManager.getConnection(url)) {

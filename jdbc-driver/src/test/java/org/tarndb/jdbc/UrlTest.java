@@ -93,10 +93,10 @@ class UrlTest {
         for (ConnectionProperty property : ConnectionProperty.values()) {
             assertTrue(message.contains(property.key()), message);
         }
-        String far = String.valueOf(assertRejected("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)
+        String withoutHint = String.valueOf(assertRejected("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)
                 .getMessage());
-        assertFalse(far.contains("Did you mean"), far);
-        assertTrue(far.contains("\"cache_size\"\n  Detail: Available properties"), far);
+        assertFalse(withoutHint.contains("Did you mean"), withoutHint);
+        assertTrue(withoutHint.contains("\"cache_size\"\n  Detail: Available properties"), withoutHint);
     }
 
     @ParameterizedTest

@@ -16,7 +16,11 @@ final class SyntaxErrors {
     private final SourceText source;
     private final List<Token> tokens;
 
-    /** @param tokens the tokens without comments and whitespace, ending with EOF */
+    /**
+     * Creates an error factory for one statement.
+     *
+     * @param tokens the tokens without comments and whitespace, ending with EOF
+     */
     SyntaxErrors(SourceText source, List<Token> tokens) {
         this.source = source;
         this.tokens = tokens;

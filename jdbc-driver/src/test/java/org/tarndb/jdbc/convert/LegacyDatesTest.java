@@ -83,9 +83,9 @@ class LegacyDatesTest {
             Timestamp dateTime = new Timestamp(random.nextLong(4_102_444_800_000L));
             dateTime.setNanos(random.nextInt(1_000_000_000));
             LocalDateTime fields = LegacyDates.toLocalDateTime(dateTime, calendar(zone));
-            Timestamp back = LegacyDates.toTimestamp(fields, calendar(zone));
+            Timestamp roundTripped = LegacyDates.toTimestamp(fields, calendar(zone));
             // Compare fields, not instants: a local time is ambiguous when daylight saving time ends.
-            assertEquals(fields, LegacyDates.toLocalDateTime(back, calendar(zone)), "seed " + seed);
+            assertEquals(fields, LegacyDates.toLocalDateTime(roundTripped, calendar(zone)), "seed " + seed);
         }
     }
 

@@ -45,7 +45,7 @@ class BankTest {
                     TRANSACTIONS,
                     "accounts",
                     List.of("INDEX i ON accounts (balance)", "UNIQUE INDEX u ON accounts (balance, id)"),
-                    (connection, random) -> transaction(connection, random, snapshotIsolation));
+                    (connection, random) -> runTransaction(connection, random, snapshotIsolation));
             try (Connection connection = workload.connection()) {
                 checkInOneStatement(connection);
             }
@@ -54,7 +54,7 @@ class BankTest {
     }
 
     /** Runs one random transaction. Some kinds are safe only with snapshot isolation. */
-    private void transaction(Connection connection, Random random, boolean snapshotIsolation) throws SQLException {
+    private void runTransaction(Connection connection, Random random, boolean snapshotIsolation) throws SQLException {
         int from = random.nextInt(ACCOUNTS);
         int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
         int amount = 1 + random.nextInt(60);

@@ -56,7 +56,7 @@ class ListAppendTest {
                         TRANSACTIONS_IN_HISTORY,
                         "lists",
                         List.of("UNIQUE INDEX u ON lists (v)", "INDEX i ON lists (v, k)"),
-                        this::transaction);
+                        this::runTransaction);
                 check(level, allLists(workload));
             }
         }
@@ -68,7 +68,7 @@ class ListAppendTest {
                 .assertOnly(Anomaly.permittedAt(level), level + ", " + history.size() + " transactions");
     }
 
-    private void transaction(Connection connection, Random random) throws SQLException {
+    private void runTransaction(Connection connection, Random random) throws SQLException {
         HistoryRecorder.Recording recording = recorder.begin();
         Outcome outcome = Outcome.UNKNOWN;
         try {

@@ -18,7 +18,11 @@ public final class SourceText {
     private final boolean hasSurrogates;
     private final Map<Integer, Integer> parameterByToken = new HashMap<>();
 
-    /** @param tokens all tokens of {@code text}; ANTLR counts their offsets in code points */
+    /**
+     * Indexes the parameter markers.
+     *
+     * @param tokens all tokens of {@code text}; ANTLR counts their offsets in code points
+     */
     public SourceText(String text, List<Token> tokens) {
         this.text = text;
         this.hasSurrogates = text.chars().anyMatch(c -> Character.isSurrogate((char) c));
@@ -41,8 +45,8 @@ public final class SourceText {
     }
 
     /** Returns the zero-based index of a parameter marker in textual order. */
-    int parameterIndex(Token question) {
-        return Objects.requireNonNull(parameterByToken.get(question.getTokenIndex()));
+    int parameterIndex(Token marker) {
+        return Objects.requireNonNull(parameterByToken.get(marker.getTokenIndex()));
     }
 
     ParseException error(ParserRuleContext context, String message, @Nullable String hint) {

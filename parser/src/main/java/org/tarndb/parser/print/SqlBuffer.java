@@ -27,7 +27,11 @@ final class SqlBuffer {
         this(UnaryOperator.identity());
     }
 
-    /** @param columnNames maps each column reference to the name to print */
+    /**
+     * Creates an empty buffer.
+     *
+     * @param columnNames maps each column reference to the name to print
+     */
     SqlBuffer(UnaryOperator<QualifiedName> columnNames) {
         this.columnNames = columnNames;
     }

@@ -11,7 +11,11 @@ public final class ParameterTypes {
     private final List<@Nullable SqlType> declared;
     private final List<@Nullable SqlType> types = new ArrayList<>();
 
-    /** @param declared the types supplied by the caller, by parameter index; null or missing entries are inferred */
+    /**
+     * Starts from the declared types.
+     *
+     * @param declared the types supplied by the caller, by parameter index; null or missing entries are inferred
+     */
     public ParameterTypes(List<@Nullable SqlType> declared) {
         this.declared = declared;
     }

@@ -38,7 +38,11 @@ public final class SimpleBinder {
     private final @Nullable TableScope scope;
     private final ParameterTypes parameters;
 
-    /** @param scope the table whose columns are visible, or null if column references are not allowed */
+    /**
+     * Creates a binder.
+     *
+     * @param scope the table whose columns are visible, or null if column references are not allowed
+     */
     public SimpleBinder(@Nullable TableScope scope, ParameterTypes parameters) {
         this.scope = scope;
         this.parameters = parameters;

@@ -20,7 +20,11 @@ public final class TableScope {
     private final @Nullable Identifier alias;
     private final List<Integer> usedColumns = new ArrayList<>();
 
-    /** @param alias the table's alias in the statement, or null if it has none */
+    /**
+     * Creates a scope with no referenced columns.
+     *
+     * @param alias the table's alias in the statement, or null if it has none
+     */
     public TableScope(TableDef table, @Nullable Identifier alias) {
         this.table = table;
         this.alias = alias;

@@ -25,7 +25,7 @@ import org.tarndb.planner.calcite.schema.CatalogTable;
 final class LockingQueryRewriter {
     private final QueryExpression query;
     private final List<LockedTable> tables;
-    private final StarExpander columns;
+    private final StarExpander starExpander;
 
     /** Creates a rewriter. {@code columnNames} returns the columns of a FROM item, or null if they are unknown. */
     LockingQueryRewriter(
@@ -34,7 +34,7 @@ final class LockingQueryRewriter {
             Function<TableReference, @Nullable List<String>> columnNames) {
         this.query = query;
         this.tables = tables;
-        this.columns = new StarExpander(query, columnNames);
+        this.starExpander = new StarExpander(query, columnNames);
     }
 
     QueryExpression rewrite() {
@@ -51,7 +51,7 @@ final class LockingQueryRewriter {
         List<SelectItem> items = new ArrayList<>();
         for (SelectItem item : select.items()) {
             if (item instanceof SelectItem.AllColumns all) {
-                items.addAll(columns.expand(all, select.from()));
+                items.addAll(starExpander.expand(all, select.from()));
             } else {
                 items.add(item);
             }
@@ -82,7 +82,7 @@ final class LockingQueryRewriter {
 
     private TableReference reference(TableReference reference) {
         if (reference instanceof Join join) {
-            List<Identifier> using = join.natural() ? columns.naturalJoinColumns(join) : join.using();
+            List<Identifier> using = join.natural() ? starExpander.naturalJoinColumns(join) : join.using();
             boolean cross = join.natural() && using.isEmpty();
             return new Join(
                     cross ? Join.Type.CROSS : join.type(),

@@ -180,9 +180,9 @@ final class QueryCompilation {
     }
 
     private Plan optimize(RelNode converted) {
-        List<ReadView> earlier =
+        List<ReadView> asOfViews =
                 asOfVersions.versions().stream().map(AsOfVersion::view).toList();
-        TableStatistics statistics = new TableStatistics(context.view(), earlier, terms);
+        TableStatistics statistics = new TableStatistics(context.view(), asOfViews, terms);
         RelNode rel = LogicalRules.apply(SubqueryRewriter.rewrite(converted));
         rel = new JoinOrder(new RowEstimator(statistics)).apply(rel);
         rel = LogicalRules.apply(ColumnPruner.prune(rel));

@@ -41,7 +41,7 @@ final class StarExpander {
     /** Returns the select items that replace {@code *} or {@code table.*}. */
     List<SelectItem> expand(SelectItem.AllColumns all, List<TableReference> from) {
         List<SelectItem> items = new ArrayList<>();
-        for (Column column : all.qualifier() == null ? of(from) : ofTable(all.qualifier(), from)) {
+        for (Column column : all.qualifier() == null ? columnsOf(from) : columnsOfTable(all.qualifier(), from)) {
             items.add(item(column, all));
         }
         return items;
@@ -60,17 +60,17 @@ final class StarExpander {
         return new SelectItem.SelectExpression(new ColumnReference(name, position), null, position);
     }
 
-    private List<Column> of(List<TableReference> from) {
+    private List<Column> columnsOf(List<TableReference> from) {
         List<Column> columns = new ArrayList<>();
-        from.forEach(reference -> columns.addAll(of(reference)));
+        from.forEach(reference -> columns.addAll(columnsOf(reference)));
         return columns;
     }
 
-    private List<Column> ofTable(QualifiedName qualifier, List<TableReference> from) {
+    private List<Column> columnsOfTable(QualifiedName qualifier, List<TableReference> from) {
         for (TableReference reference : from) {
             List<Column> found = reference instanceof Join join
-                    ? ofTable(qualifier, List.of(join.left(), join.right()))
-                    : of(reference);
+                    ? columnsOfTable(qualifier, List.of(join.left(), join.right()))
+                    : columnsOf(reference);
             if (!found.isEmpty()
                     && found.get(0).table != null
                     && found.get(0).table.sameName(qualifier.last())) {
@@ -80,9 +80,9 @@ final class StarExpander {
         return List.of(new Column(qualifier.last(), null)); // The validator reports the unknown table.
     }
 
-    private List<Column> of(TableReference reference) {
+    private List<Column> columnsOf(TableReference reference) {
         if (reference instanceof Join join) {
-            return of(join);
+            return columnsOf(join);
         }
         Identifier table = FromItems.name(reference);
         if (table == null) {
@@ -94,9 +94,9 @@ final class StarExpander {
                 : names.stream().map(name -> new Column(table, name)).toList();
     }
 
-    private List<Column> of(Join join) {
-        List<Column> left = of(join.left());
-        List<Column> right = of(join.right());
+    private List<Column> columnsOf(Join join) {
+        List<Column> left = columnsOf(join.left());
+        List<Column> right = columnsOf(join.right());
         List<Identifier> common = join.natural() ? naturalJoinColumns(left, right) : join.using();
         List<Column> columns = new ArrayList<>();
         Set<String> merged = new HashSet<>();
@@ -119,7 +119,7 @@ final class StarExpander {
 
     /** Returns the columns that a NATURAL join compares. */
     List<Identifier> naturalJoinColumns(Join join) {
-        return naturalJoinColumns(of(join.left()), of(join.right()));
+        return naturalJoinColumns(columnsOf(join.left()), columnsOf(join.right()));
     }
 
     private List<Identifier> naturalJoinColumns(List<Column> left, List<Column> right) {

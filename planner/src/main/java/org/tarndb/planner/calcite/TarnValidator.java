@@ -86,9 +86,9 @@ final class TarnValidator extends SqlValidatorImpl {
 
         @Override
         public boolean binaryComparisonCoercion(SqlCallBinding binding) {
-            boolean compares = binding.getOperator().getKind() == SqlKind.BETWEEN
+            boolean isComparison = binding.getOperator().getKind() == SqlKind.BETWEEN
                     || SqlKind.BINARY_COMPARISON.contains(binding.getOperator().getKind());
-            return !(compares && (sameFamily(binding) || comparesRows(binding)))
+            return !(isComparison && (sameFamily(binding) || comparesRows(binding)))
                     && super.binaryComparisonCoercion(binding);
         }
 

@@ -20,7 +20,11 @@ public final class SessionRowRules implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
 
-    /** @param context supplies the context in which defaults are evaluated */
+    /**
+     * Creates the evaluator for one session.
+     *
+     * @param context supplies the context in which defaults are evaluated
+     */
     public SessionRowRules(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;
         this.context = context;

@@ -27,7 +27,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         this.commonType = commonType;
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
-        this.accepted = accepted(call.function());
+        this.accepted = acceptedOrderings(call.function());
     }
 
     static CompiledExpr of(Call call) {
@@ -36,7 +36,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         return new ComparisonEvaluator(call, commonType);
     }
 
-    private static int accepted(Function function) {
+    private static int acceptedOrderings(Function function) {
         return switch (function) {
             case EQUAL -> EQUAL;
             case NOT_EQUAL -> LESS | GREATER;

@@ -37,7 +37,7 @@ final class LikePattern {
         List<Integer> tokens = new ArrayList<>();
         for (int i = 0; i < source.length; i++) {
             if (source[i] == escapeCharacter) {
-                tokens.add(escaped(source, ++i, escapeCharacter, pattern));
+                tokens.add(escapedCodePoint(source, ++i, escapeCharacter, pattern));
             } else if (source[i] == '%') {
                 if (tokens.isEmpty() || tokens.get(tokens.size() - 1) != ANY) {
                     tokens.add(ANY);
@@ -49,7 +49,7 @@ final class LikePattern {
         return new LikePattern(tokens.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    private static int escaped(int[] source, int index, int escape, String pattern) {
+    private static int escapedCodePoint(int[] source, int index, int escape, String pattern) {
         if (index >= source.length || (source[index] != '%' && source[index] != '_' && source[index] != escape)) {
             throw new TarnException(
                             ErrorCode.INVALID_ESCAPE, "invalid escape sequence in LIKE pattern \"" + pattern + "\"")

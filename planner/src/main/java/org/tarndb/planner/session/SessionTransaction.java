@@ -29,7 +29,7 @@ import org.tarndb.txn.view.ReadView;
  */
 final class SessionTransaction implements TransactionInfo {
     private final Database database;
-    private final RowEvaluator rules;
+    private final RowEvaluator rowEvaluator;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
     private boolean autoCommit = true;
@@ -52,9 +52,9 @@ final class SessionTransaction implements TransactionInfo {
 
     private int lastSavepointId;
 
-    SessionTransaction(Database database, RowEvaluator rules) {
+    SessionTransaction(Database database, RowEvaluator rowEvaluator) {
         this.database = database;
-        this.rules = rules;
+        this.rowEvaluator = rowEvaluator;
     }
 
     boolean autoCommit() {
@@ -207,7 +207,7 @@ final class SessionTransaction implements TransactionInfo {
         if (failure != null) {
             throw abortedError(failure);
         }
-        Transaction transaction = database.begin(isolation(), readOnly(), rules);
+        Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
         Boolean synchronous = nextSynchronous != null ? nextSynchronous : sessionSynchronous;
         transaction.setCommitMode(new CommitMode(durability(), synchronous));
         clearNextModes();
@@ -216,7 +216,7 @@ final class SessionTransaction implements TransactionInfo {
 
     /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
     Transaction beginAgain(Transaction failed) {
-        Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rules);
+        Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
         transaction.setCommitMode(failed.commitMode());
         implicit = transaction;
         return transaction;

@@ -109,14 +109,14 @@ final class ConstraintViews {
     }
 
     private static void keyColumnUsage(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        keyColumns(context, table, table.primaryKeyName(), table.primaryKey(), false, rows);
+        addKeyColumnRows(context, table, table.primaryKeyName(), table.primaryKey(), false, rows);
         for (IndexDef index : table.indexes()) {
             if (index.isUniqueConstraint() && index.isPublic()) {
-                keyColumns(context, table, index.name(), ordinals(index), false, rows);
+                addKeyColumnRows(context, table, index.name(), ordinals(index), false, rows);
             }
         }
         for (ForeignKeyDef key : activeForeignKeys(table)) {
-            keyColumns(context, table, key.name(), key.columns(), true, rows);
+            addKeyColumnRows(context, table, key.name(), key.columns(), true, rows);
         }
     }
 
@@ -133,7 +133,7 @@ final class ConstraintViews {
      * Appends one row per key column. A foreign key column references the column at the same position of the referenced
      * key.
      */
-    private static void keyColumns(
+    private static void addKeyColumnRows(
             ExecutionContext context,
             TableDef table,
             String constraint,

@@ -38,16 +38,20 @@ public final class InformationSchema {
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
 
-    /** @param database the source for the monitoring views, or null to leave them empty */
+    /**
+     * Creates the views.
+     *
+     * @param database the source for the monitoring views, or null to leave them empty
+     */
     public InformationSchema(@Nullable Database database) {
-        schemata();
-        tables();
-        columns();
+        addSchemataView();
+        addTablesView();
+        addColumnsView();
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
-        indexes();
-        indexColumns();
+        addIndexesView();
+        addIndexColumnsView();
         new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
-        databaseStatus(database);
+        addDatabaseView(database);
     }
 
     public Map<String, VirtualTable> byName() {
@@ -91,7 +95,7 @@ public final class InformationSchema {
         return value ? YES : NO;
     }
 
-    private void schemata() {
+    private void addSchemataView() {
         add("schemata", List.of(text("catalog_name"), text("schema_name")), (context, rows) -> {
             rows.add(row(database(context), Catalog.INFORMATION_SCHEMA));
             for (String schema : catalog(context).schemas()) {
@@ -100,7 +104,7 @@ public final class InformationSchema {
         });
     }
 
-    private void tables() {
+    private void addTablesView() {
         List<Column> columns =
                 List.of(text("table_catalog"), text("table_schema"), text("table_name"), text("table_type"));
         add("tables", columns, (context, rows) -> {
@@ -114,7 +118,7 @@ public final class InformationSchema {
         });
     }
 
-    private void columns() {
+    private void addColumnsView() {
         List<Column> columns = List.of(
                 text("table_catalog"),
                 text("table_schema"),
@@ -132,13 +136,13 @@ public final class InformationSchema {
         add("columns", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 for (int i = 0; i < table.columns().size(); i++) {
-                    rows.add(column(context, table, i));
+                    rows.add(columnRow(context, table, i));
                 }
             }
         });
     }
 
-    private static @Nullable Object[] column(ExecutionContext context, TableDef table, int ordinal) {
+    private static @Nullable Object[] columnRow(ExecutionContext context, TableDef table, int ordinal) {
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
         TypeKind kind = type.kind();
@@ -163,7 +167,7 @@ public final class InformationSchema {
                 datetime ? precision : null);
     }
 
-    private void indexes() {
+    private void addIndexesView() {
         List<Column> columns = List.of(
                 text("table_catalog"),
                 text("table_schema"),
@@ -177,11 +181,11 @@ public final class InformationSchema {
         add("indexes", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 if (table.hasPrimaryKey()) {
-                    rows.add(index(
+                    rows.add(indexRow(
                             context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "PUBLIC"));
                 }
                 for (IndexDef index : visibleIndexes(table)) {
-                    rows.add(index(
+                    rows.add(indexRow(
                             context,
                             table,
                             index.name(),
@@ -198,7 +202,7 @@ public final class InformationSchema {
         return table.indexes().stream().filter(index -> !index.isReplacement()).toList();
     }
 
-    private static @Nullable Object[] index(
+    private static @Nullable Object[] indexRow(
             ExecutionContext context, TableDef table, String name, IndexShape shape, boolean primary, String state) {
         return row(
                 database(context),
@@ -212,7 +216,7 @@ public final class InformationSchema {
                 shape.predicate());
     }
 
-    private void indexColumns() {
+    private void addIndexColumnsView() {
         List<Column> columns = List.of(
                 text("table_catalog"),
                 text("table_schema"),
@@ -229,17 +233,18 @@ public final class InformationSchema {
                 List<IndexColumn> key = table.primaryKey().stream()
                         .map(ordinal -> new IndexColumn(ordinal, false, false))
                         .toList();
-                indexColumns(context, table, table.primaryKeyName(), new IndexShape(key, true), rows);
-                visibleIndexes(table).forEach(index -> indexColumns(context, table, index.name(), index.shape(), rows));
+                addIndexColumnRows(context, table, table.primaryKeyName(), new IndexShape(key, true), rows);
+                visibleIndexes(table)
+                        .forEach(index -> addIndexColumnRows(context, table, index.name(), index.shape(), rows));
             }
         });
     }
 
-    private static void indexColumns(
+    private static void addIndexColumnRows(
             ExecutionContext context, TableDef table, String index, IndexShape shape, List<@Nullable Object[]> rows) {
         long position = 0;
         for (IndexColumn column : shape.columns()) {
-            rows.add(indexColumn(
+            rows.add(indexColumnRow(
                     context,
                     table,
                     index,
@@ -250,13 +255,13 @@ public final class InformationSchema {
                     column));
         }
         for (int ordinal : shape.included()) {
-            rows.add(indexColumn(
+            rows.add(indexColumnRow(
                     context, table, index, table.columns().get(ordinal).name(), ++position, null));
         }
     }
 
     /** Creates a row of {@code index_columns}. For an included column, {@code part} is null. */
-    private static @Nullable Object[] indexColumn(
+    private static @Nullable Object[] indexColumnRow(
             ExecutionContext context,
             TableDef table,
             String index,
@@ -276,7 +281,7 @@ public final class InformationSchema {
                 yesNo(part == null));
     }
 
-    private void databaseStatus(@Nullable Database database) {
+    private void addDatabaseView(@Nullable Database database) {
         List<Column> columns = List.of(
                 text("name"),
                 text("directory"),
@@ -295,12 +300,12 @@ public final class InformationSchema {
                 bigint("journal_forces"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
-                rows.add(status(database.status(), context.session().zone()));
+                rows.add(statusRow(database.status(), context.session().zone()));
             }
         });
     }
 
-    private static @Nullable Object[] status(DatabaseStatus status, ZoneId zone) {
+    private static @Nullable Object[] statusRow(DatabaseStatus status, ZoneId zone) {
         HistoryStatus history = status.history();
         boolean empty = history.versions() == 0;
         return row(

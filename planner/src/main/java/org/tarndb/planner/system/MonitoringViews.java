@@ -44,7 +44,11 @@ final class MonitoringViews {
 
     private final @Nullable Database database;
 
-    /** @param database the database to monitor, or null to leave the views empty */
+    /**
+     * Creates the views.
+     *
+     * @param database the database to monitor, or null to leave the views empty
+     */
     MonitoringViews(@Nullable Database database) {
         this.database = database;
     }

@@ -162,8 +162,7 @@ class SemanticsTest {
     void evaluatesQuantifiersOverEmptySubquery() {
         assertEquals(
                 "[[true, false]]",
-                tarn.text(
-                        "SELECT 1 = ALL (SELECT i FROM t WHERE id > 9)," + " 1 = ANY (SELECT i FROM t WHERE id > 9)"));
+                tarn.text("SELECT 1 = ALL (SELECT i FROM t WHERE id > 9), 1 = ANY (SELECT i FROM t WHERE id > 9)"));
         assertEquals("[[3]]", tarn.text("SELECT count(*) FROM t WHERE i = ALL (SELECT i FROM t WHERE id > 9)"));
         assertEquals("[[3]]", tarn.text("SELECT count(*) FROM t WHERE i NOT IN (SELECT i FROM t WHERE id > 9)"));
     }

@@ -80,7 +80,7 @@ class CanceledBuildTest {
             assertEquals(build.startsWith("REINDEX") ? "[[i]]" : "[]", client.text(INDEXES));
             assertEquals(
                     "[]",
-                    client.text("SELECT * FROM information_schema.table_constraints" + " WHERE constraint_name = 'i'"));
+                    client.text("SELECT * FROM information_schema.table_constraints WHERE constraint_name = 'i'"));
         });
     }
 

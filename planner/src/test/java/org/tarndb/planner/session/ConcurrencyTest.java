@@ -225,7 +225,7 @@ class ConcurrencyTest {
                 "EXPLAIN SELECT v FROM t")) {
             PreparedSql prepared = a.session().prepare(sql);
             Cancellation cancellation = a.session().newCancellation();
-            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "before"));
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled before execution"));
             TarnException e = assertThrows(
                     TarnException.class, () -> a.session().execute(prepared, new Parameters(0), 0, cancellation), sql);
             assertEquals(ErrorCode.QUERY_CANCELED, e.code());
@@ -245,7 +245,7 @@ class ConcurrencyTest {
         Cancellation first = a.session().newCancellation();
         Rows older = openSelfJoin(0, first);
         Rows newer = openSelfJoin(0, a.session().newCancellation());
-        first.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the older one"));
+        first.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by the test"));
         assertEquals(
                 ErrorCode.QUERY_CANCELED,
                 assertThrows(TarnException.class, older::next).code());

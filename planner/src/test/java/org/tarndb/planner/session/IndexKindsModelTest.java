@@ -190,7 +190,7 @@ class IndexKindsModelTest {
                     client.text("SELECT * FROM a ORDER BY id, name, status, n"));
         }
 
-        private void event() {
+        private void runRandomEvent() {
             int event = random.nextInt(100);
             if (!inTransaction) {
                 events.add("BEGIN");
@@ -263,7 +263,7 @@ class IndexKindsModelTest {
         try (Run run = new Run(seed, primaryKey)) {
             try {
                 for (int i = 0; i < 160; i++) {
-                    run.event();
+                    run.runRandomEvent();
                 }
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("seed " + seed + ":\n" + String.join("\n", run.events), e);

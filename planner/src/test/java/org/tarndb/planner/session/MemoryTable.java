@@ -98,30 +98,31 @@ final class MemoryTable {
         versions.set(versions.indexOf(version), new Version(changed, version.columns, version.rows));
     }
 
-    Version find(VersionSelector choice) {
+    Version find(VersionSelector selector) {
         for (int i = versions.size() - 1; i >= 0; i--) {
             SnapshotInfo info = versions.get(i).info;
-            boolean matches = choice instanceof VersionSelector.Latest
-                    || (choice instanceof VersionSelector.Number number && number.version() == info.version())
-                    || (choice instanceof VersionSelector.At position
-                            && !info.published().isAfter(position.time()))
-                    || (choice instanceof VersionSelector.Tag tag && info.tags().contains(tag.name()));
+            boolean matches = selector instanceof VersionSelector.Latest
+                    || (selector instanceof VersionSelector.Number number && number.version() == info.version())
+                    || (selector instanceof VersionSelector.At at
+                            && !info.published().isAfter(at.time()))
+                    || (selector instanceof VersionSelector.Tag tag
+                            && info.tags().contains(tag.name()));
             if (matches) {
                 return versions.get(i);
             }
         }
-        throw MemorySnapshots.notFound(uri + ", " + choice);
+        throw MemorySnapshots.notFound(uri + ", " + selector);
     }
 
-    SnapshotTable open(VersionSelector choice) {
-        return new Opened(find(choice));
+    SnapshotTable open(VersionSelector selector) {
+        return new OpenTable(find(selector));
     }
 
-    private final class Opened implements SnapshotTable {
+    private final class OpenTable implements SnapshotTable {
         private final Version version;
         private boolean closed;
 
-        Opened(Version version) {
+        OpenTable(Version version) {
             this.version = version;
             openTables++;
         }

@@ -21,7 +21,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 /** Tests ADD CONSTRAINT ... ONLINE, REINDEX, and DDL on a table while one of its indexes is being built. */
 class OnlineConstraintsTest {
     private static final String ADD_UNIQUE = "ALTER TABLE t ADD CONSTRAINT c UNIQUE (v) ONLINE";
-    private static final String ADD_KEY = "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ONLINE";
+    private static final String ADD_FOREIGN_KEY = "ALTER TABLE t ADD CONSTRAINT c FOREIGN KEY (v) REFERENCES p ONLINE";
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
     private final InMemoryDatabase db = new InMemoryDatabase(scheduler);
@@ -52,7 +52,7 @@ class OnlineConstraintsTest {
 
     private Call<Long> startBlocked(String sql) {
         Call<Long> call = other.call(() -> otherClient.run(sql));
-        assertTrue(call.isBlocked(), () -> sql + " waits: " + call.failure());
+        assertTrue(call.isBlocked(), () -> sql + " should block: " + call.failure());
         return call;
     }
 
@@ -76,7 +76,7 @@ class OnlineConstraintsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = ';',
-            value = {ADD_UNIQUE + "; UNIQUE", ADD_KEY + "; FOREIGN KEY"})
+            value = {ADD_UNIQUE + "; UNIQUE", ADD_FOREIGN_KEY + "; FOREIGN KEY"})
     void constraintAppearsAfterActivation(String add, String type) {
         Call<Long> adding = startBlocked(add);
         assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
@@ -116,7 +116,7 @@ class OnlineConstraintsTest {
         TarnException duplicate = unique.failure(TarnException.class);
         assertEquals(ErrorCode.UNIQUE_VIOLATION, duplicate.code());
         assertTrue(String.valueOf(duplicate.getMessage()).contains("(v) = (20)"), duplicate.getMessage());
-        Call<Long> key = startBlocked(ADD_KEY);
+        Call<Long> key = startBlocked(ADD_FOREIGN_KEY);
         runBuild();
         TarnException orphan = key.failure(TarnException.class);
         assertEquals(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.code());
@@ -135,7 +135,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
     void cancelingStatementCancelsBuild(String sql) {
         client.run("CREATE INDEX i ON t (w)");
         Call<Long> adding = startBlocked(sql);
@@ -152,7 +152,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "REINDEX INDEX i ONLINE", "REINDEX TABLE t ONLINE"})
     void rejectsOnlineBuildInTransaction(String sql) {
         client.run("CREATE INDEX i ON t (w)");
         client.run("BEGIN");
@@ -162,7 +162,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY})
     void dropConstraintCancelsTheBuild(String add) {
         client.run(add + " NOWAIT");
         Call<Long> drop = other.call(() -> otherClient.run("ALTER TABLE t DROP CONSTRAINT c"));
@@ -178,9 +178,9 @@ class OnlineConstraintsTest {
             delimiter = ';',
             value = {
                 ADD_UNIQUE + "; ALTER TABLE t DROP CONSTRAINT c",
-                ADD_KEY + "; ALTER TABLE t DROP CONSTRAINT c",
+                ADD_FOREIGN_KEY + "; ALTER TABLE t DROP CONSTRAINT c",
                 "CREATE INDEX c ON t (v) ONLINE; DROP INDEX c",
-                ADD_KEY + "; DROP TABLE p CASCADE",
+                ADD_FOREIGN_KEY + "; DROP TABLE p CASCADE",
                 ADD_UNIQUE + "; ALTER TABLE t DROP COLUMN v CASCADE",
                 ADD_UNIQUE + "; DROP TABLE t"
             })
@@ -197,7 +197,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
     void allowsMetadataOnlyDdlDuringBuild(String build) {
         client.run("CREATE INDEX i ON t (v)");
         Call<Long> building = startBlocked(build);
@@ -220,7 +220,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
     void rejectsTableRewriteDuringBuild(String build) {
         client.run("CREATE INDEX i ON t (w)");
         Call<Long> building = startBlocked(build);
@@ -233,7 +233,7 @@ class OnlineConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ADD_UNIQUE, ADD_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
+    @ValueSource(strings = {ADD_UNIQUE, ADD_FOREIGN_KEY, "CREATE INDEX c ON t (v) ONLINE", "REINDEX INDEX i ONLINE"})
     void buildSurvivesTruncate(String build) {
         client.run("CREATE INDEX i ON t (w)");
         Call<Long> building = startBlocked(build);
@@ -399,7 +399,7 @@ class OnlineConstraintsTest {
 
     @Test
     void protectsReferencedTableDuringBuild() {
-        client.run(ADD_KEY + " NOWAIT");
+        client.run(ADD_FOREIGN_KEY + " NOWAIT");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "DROP TABLE p");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP CONSTRAINT p_pkey");
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP COLUMN id");

@@ -60,7 +60,7 @@ class PlanCacheInterleavingTest {
                     assertEquals("SELECT " + number, getOrAdd(cache, number).sql());
                 }
             });
-            assertTrue(cache.size() <= 2, () -> "holds " + cache.size());
+            assertTrue(cache.size() <= 2, () -> "cache size: " + cache.size());
             IntStream.rangeClosed(5, 8).forEach(number -> getOrAdd(cache, number));
             assertEquals(2, cache.size(), "earlier entries must remain evictable");
         });

@@ -35,7 +35,7 @@ class ReplanningTest {
             PlannedStatement onFull = join.planned();
             assertNotSame(onEmpty, onFull);
             assertEquals(3, count(session, join));
-            assertSame(onFull, join.planned(), "sizes have not changed since");
+            assertSame(onFull, join.planned(), "should reuse the plan while table sizes are unchanged");
 
             run(session, "DELETE FROM b WHERE id > 100");
             assertEquals(3, count(session, join));

@@ -61,7 +61,7 @@ final class ScheduledDatabase implements AutoCloseable {
         /** Starts a statement and asserts that it blocks. */
         Call<String> startBlocked(String sql, @Nullable Object... parameters) {
             Call<String> call = start(sql, parameters);
-            assertTrue(call.isBlocked(), () -> sql + " does not wait");
+            assertTrue(call.isBlocked(), () -> sql + " should block");
             return call;
         }
 

@@ -349,7 +349,7 @@ class SnapshotTableTest {
                 .execute(prepared, values, 0, client.session().newCancellation())
                 .rows();
         if (rows == null) {
-            throw new AssertionError("no query: " + prepared.sql());
+            throw new AssertionError("not a query: " + prepared.sql());
         }
         return Client.readAll(rows).toString();
     }
@@ -365,7 +365,7 @@ class SnapshotTableTest {
                 "[[1, 1], [2, 2], [3, 3]]",
                 client.text("SELECT a.id, b.id FROM " + snapshot + " a JOIN " + snapshot
                         + " b ON a.id = b.id ORDER BY a.id"));
-        assertTrue(published.size() > 4, "nothing was published meanwhile");
+        assertTrue(published.size() > 4, "no version was published during the query");
     }
 
     @Test
@@ -431,7 +431,7 @@ class SnapshotTableTest {
         addMany(100);
         table.onRow = () -> {
             if (table.rowsRead > 40) {
-                table.failure = new TarnException(ErrorCode.SNAPSHOT_CORRUPTED, "a page is broken");
+                table.failure = new TarnException(ErrorCode.SNAPSHOT_CORRUPTED, "corrupt page");
             }
         };
         Rows rows = client.execute("SELECT id FROM " + snapshot).rows();

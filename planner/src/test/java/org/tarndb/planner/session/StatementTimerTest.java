@@ -68,7 +68,7 @@ class StatementTimerTest {
                 timer.schedule(statement, SECOND);
                 sleep(scheduler, 2 * SECOND);
                 assertTrue(statement.isCancelled());
-                assertFalse(unscheduled.isCancelled(), "that statement did not begin");
+                assertFalse(unscheduled.isCancelled(), "an unscheduled statement should not time out");
             }
         }
     }

@@ -92,7 +92,7 @@ class TransactionDurabilityTest {
             assertEquals(forces, db.forces());
             assertEquals(3, recoverRows(db.files.kill()).size());
             db.insert(4);
-            assertEquals(forces + 1, db.forces(), "the mode was for one transaction");
+            assertEquals(forces + 1, db.forces(), "the mode should apply to one transaction only");
             for (long seed = 0; seed < 5; seed++) {
                 assertEquals(4, recoverRows(db.files.crash(seed)).size());
             }

@@ -1,11 +1,8 @@
 package org.tarndb.planner.session;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
@@ -54,19 +51,11 @@ class WithoutSnapshotsTest {
 
     @Test
     void errorNamesMissingExtension() throws ReflectiveOperationException, IOException {
-        try (NoProvider loader = new NoProvider(classPath())) {
+        try (NoProvider loader = new NoProvider(WithoutCalciteTest.classPath())) {
             ((Runnable) loader.loadClass(Script.class.getName())
                             .getConstructor()
                             .newInstance())
                     .run();
         }
-    }
-
-    private static URL[] classPath() throws MalformedURLException {
-        List<URL> urls = new ArrayList<>();
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            urls.add(new File(entry).toURI().toURL());
-        }
-        return urls.toArray(URL[]::new);
     }
 }

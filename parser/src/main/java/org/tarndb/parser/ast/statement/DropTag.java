@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
-/** {@code DROP TAG name ON 'uri'}. */
+/** {@code DROP TAG [IF EXISTS] name ON 'uri'}. */
 public record DropTag(Identifier name, boolean ifExists, String location, List<Option> options, Position position)
         implements Statement {
     public DropTag {

@@ -34,7 +34,11 @@ final class AlterTableExecutor {
     private final TableDef table;
     private final String schema;
 
-    /** @param schema the schema for unqualified names of referenced tables */
+    /**
+     * Creates an executor.
+     *
+     * @param schema the schema for unqualified names of referenced tables
+     */
     AlterTableExecutor(StatementScope scope, StatementContext context, TableDef table, String schema) {
         this.scope = scope;
         this.context = context;

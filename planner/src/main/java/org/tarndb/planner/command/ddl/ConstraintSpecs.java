@@ -31,7 +31,11 @@ final class ConstraintSpecs {
     private final ConstraintNames names;
     private final String schema;
 
-    /** @param schema the schema for unqualified names of referenced tables */
+    /**
+     * Creates a converter for constraint definitions.
+     *
+     * @param schema the schema for unqualified names of referenced tables
+     */
     ConstraintSpecs(TableName table, List<ColumnDef> columns, ConstraintNames names, String schema) {
         this.table = table;
         this.columns = columns;

@@ -42,7 +42,11 @@ public final class CreateTableAsPlan implements CommandPlan {
         QueryPlan plan(ReadView view, StatementContext context);
     }
 
-    /** @param parameterTypes the parameter types of the source query */
+    /**
+     * Creates the plan.
+     *
+     * @param parameterTypes the parameter types of the source query
+     */
     public CreateTableAsPlan(CreateTableAs node, String schema, List<SqlType> parameterTypes, QueryPlanner planner) {
         this.node = node;
         this.schema = schema;

@@ -51,7 +51,11 @@ final class TableSpecBuilder {
     private final List<TableConstraint> otherConstraints = new ArrayList<>();
     private final ConstraintSpecs specs;
 
-    /** @param schema the schema for unqualified names of referenced tables */
+    /**
+     * Creates a builder.
+     *
+     * @param schema the schema for unqualified names of referenced tables
+     */
     TableSpecBuilder(TableName name, Catalog catalog, String schema) {
         this.name = name;
         this.constraintNames = new ConstraintNames(name, catalog);

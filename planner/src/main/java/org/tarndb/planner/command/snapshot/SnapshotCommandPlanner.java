@@ -185,12 +185,12 @@ public final class SnapshotCommandPlanner {
         CommandArgument version = node.version() == null ? null : CommandArgument.number("tag version", node.version());
         return Command.of("CREATE TAG", CommandArgument.parameterTypes(version), session -> {
             session.requireWritable("CREATE TAG");
-            VersionSelector choice = version == null
+            VersionSelector selector = version == null
                     ? new VersionSelector.Latest()
                     : new VersionSelector.Number(
                             version.number(session.context().parameters()));
             Snapshots.provider()
-                    .tag(session.context().snapshotCall(), location, node.name().text(), choice);
+                    .tag(session.context().snapshotCall(), location, node.name().text(), selector);
         });
     }
 

@@ -41,14 +41,6 @@ public record Aggregate(
         return new Aggregate(input, groupColumns, List.of(all), calls, estimatedRows);
     }
 
-    private static List<SqlType> types(Plan input, List<Integer> groupColumns, List<AggregateCall> calls) {
-        List<SqlType> inputTypes = input.outputTypes();
-        List<SqlType> types = new ArrayList<>();
-        groupColumns.forEach(column -> types.add(inputTypes.get(column)));
-        calls.forEach(call -> types.add(call.type()));
-        return List.copyOf(types);
-    }
-
     @Override
     public List<Plan> inputs() {
         return List.of(input);
@@ -56,7 +48,11 @@ public record Aggregate(
 
     @Override
     public List<SqlType> outputTypes() {
-        return types(input, groupColumns, calls);
+        List<SqlType> inputTypes = input.outputTypes();
+        List<SqlType> types = new ArrayList<>();
+        groupColumns.forEach(column -> types.add(inputTypes.get(column)));
+        calls.forEach(call -> types.add(call.type()));
+        return List.copyOf(types);
     }
 
     @Override

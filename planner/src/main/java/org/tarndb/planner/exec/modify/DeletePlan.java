@@ -17,7 +17,11 @@ public final class DeletePlan implements DmlPlan {
     private final Plan source;
     private final List<SqlType> parameterTypes;
 
-    /** @param source produces the key and the encoded row of each row to delete; duplicates are ignored */
+    /**
+     * Creates the plan.
+     *
+     * @param source produces the key and the encoded row of each row to delete; duplicates are ignored
+     */
     public DeletePlan(TableDef table, Plan source, List<SqlType> parameterTypes) {
         this.table = table;
         this.source = source;

@@ -39,7 +39,11 @@ public final class TableDefaults {
         Expr bind(ColumnDef column);
     }
 
-    /** @param assigned the ordinals of the columns that the statement assigns explicitly */
+    /**
+     * Binds the defaults of the omitted columns.
+     *
+     * @param assigned the ordinals of the columns that the statement assigns explicitly
+     */
     public TableDefaults(RowAssembler assembler, BitSet assigned, Binder binder) {
         this.assembler = assembler;
         List<ColumnDef> columns = assembler.table().columns();

@@ -19,8 +19,8 @@ import org.tarndb.txn.snapshot.SnapshotScan;
  * can contain values of any size. Batches start small and grow, so a query with a small LIMIT reads little.
  */
 final class SnapshotScanOperator implements Operator {
-    private static final int FIRST_BATCH = 32;
-    private static final int GROWTH = 4;
+    private static final int INITIAL_BATCH_ROWS = 32;
+    private static final int GROWTH_FACTOR = 4;
     /** A batch ends early when it reaches this size. */
     private static final long BATCH_BYTES = 1 << 20;
 
@@ -31,7 +31,7 @@ final class SnapshotScanOperator implements Operator {
     private @Nullable Supplier<SnapshotScan> opener;
 
     private @Nullable SnapshotScan scan;
-    private int capacity = FIRST_BATCH;
+    private int capacity = INITIAL_BATCH_ROWS;
     private long reservedBytes;
 
     /** Creates an operator that calls {@code opener} on first use. A null opener produces no rows. */
@@ -75,7 +75,7 @@ final class SnapshotScanOperator implements Operator {
             reserve(bytes);
             size++;
         }
-        capacity = Math.min(capacity * GROWTH, Batch.CAPACITY);
+        capacity = Math.min(capacity * GROWTH_FACTOR, Batch.CAPACITY);
         return size == 0 ? null : Batch.of(vectors, size);
     }
 

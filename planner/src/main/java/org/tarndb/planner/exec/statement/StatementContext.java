@@ -41,7 +41,11 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
 
-    /** @param warnings receives the statement's warning messages */
+    /**
+     * Creates the context of one execution.
+     *
+     * @param warnings receives the statement's warning messages
+     */
     public StatementContext(
             Database database,
             SessionInfo session,

@@ -151,7 +151,7 @@ public final class ImplicationProver {
     /** Returns whether the facts restrict the conclusion's term to values that satisfy the conclusion. */
     private boolean followsFromRanges(List<Fact> facts, RexNode conclusion) {
         Sargable sargable = Sargable.of(conclusion, scope, terms);
-        Sargable excluded = sargable == null ? excluded(conclusion) : null;
+        Sargable excluded = sargable == null ? excludedValues(conclusion) : null;
         int term = sargable != null ? sargable.term() : excluded != null ? excluded.term() : TableTerms.NONE;
         if (term == TableTerms.NONE) {
             return false;
@@ -175,7 +175,7 @@ public final class ImplicationProver {
         if (fact.sargable != null) {
             return fact.sargable.term() == term ? KeyDomain.supersetOf(fact.sargable, type) : null;
         }
-        Sargable excluded = excluded(fact.rex);
+        Sargable excluded = excludedValues(fact.rex);
         return excluded != null && excluded.term() == term ? KeyDomain.allExcept(excluded, type) : null;
     }
 
@@ -183,14 +183,14 @@ public final class ImplicationProver {
      * Returns the values excluded by {@code x <> c} or {@code x NOT IN (c, d)}. Returns null unless the condition has
      * one of these forms with only non-NULL literals.
      */
-    private @Nullable Sargable excluded(RexNode condition) {
-        SargableMatcher reader = new SargableMatcher(scope, terms);
+    private @Nullable Sargable excludedValues(RexNode condition) {
+        SargableMatcher matcher = new SargableMatcher(scope, terms);
         Sargable excluded = null;
         if (condition.getKind() == SqlKind.NOT_EQUALS) {
-            excluded = reader.matchComparison(SqlKind.EQUALS, (RexCall) condition);
+            excluded = matcher.matchComparison(SqlKind.EQUALS, (RexCall) condition);
         } else if (condition.getKind() == SqlKind.NOT && operands(condition).get(0) instanceof RexCall inner) {
-            boolean compares = inner.getKind() == SqlKind.EQUALS || inner.getOperator() instanceof InListOperator;
-            excluded = compares ? reader.match(inner) : null;
+            boolean isComparison = inner.getKind() == SqlKind.EQUALS || inner.getOperator() instanceof InListOperator;
+            excluded = isComparison ? matcher.match(inner) : null;
         }
         boolean onlyLiterals = excluded != null
                 && excluded.exact()

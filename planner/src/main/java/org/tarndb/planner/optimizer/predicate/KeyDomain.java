@@ -20,8 +20,10 @@ import org.tarndb.storage.type.SqlType;
  * conversions, padding and NULLs behave exactly as in an index scan.
  */
 final class KeyDomain {
-    private static final byte[] FIRST_VALUE = {1};
-    private static final byte[] AFTER_VALUES = {2};
+    /** The inclusive lower bound of all non-NULL keys, whose first byte is 1. */
+    private static final byte[] NON_NULL_START = {1};
+    /** The exclusive upper bound of all non-NULL keys. */
+    private static final byte[] NON_NULL_END = {2};
 
     /** Sorted, disjoint, half-open ranges. A null end is unbounded. */
     private final List<KeyRange> ranges;
@@ -72,7 +74,7 @@ final class KeyDomain {
     /** Returns all non-NULL values except the specified literals. */
     static KeyDomain allExcept(Sargable excluded, SqlType type) {
         List<KeyRange> others = new ArrayList<>();
-        byte[] from = FIRST_VALUE;
+        byte[] from = NON_NULL_START;
         for (KeyRange range : ofLiterals(excluded, type).ranges) {
             byte[] start = Objects.requireNonNull(range.from());
             if (compare(from, start) < 0) {
@@ -80,7 +82,7 @@ final class KeyDomain {
             }
             from = Objects.requireNonNull(range.to());
         }
-        others.add(new KeyRange(from, true, AFTER_VALUES, false));
+        others.add(new KeyRange(from, true, NON_NULL_END, false));
         return new KeyDomain(others);
     }
 

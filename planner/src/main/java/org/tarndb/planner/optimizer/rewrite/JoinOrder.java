@@ -32,10 +32,10 @@ public final class JoinOrder {
                 return new JoinGraph(rel, inputs, conjuncts, estimator).optimize();
             }
         }
-        return withInputs(rel);
+        return applyToInputs(rel);
     }
 
-    private RelNode withInputs(RelNode rel) {
+    private RelNode applyToInputs(RelNode rel) {
         List<RelNode> inputs = new ArrayList<>();
         boolean changed = false;
         for (RelNode input : rel.getInputs()) {

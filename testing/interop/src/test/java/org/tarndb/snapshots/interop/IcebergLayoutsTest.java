@@ -51,7 +51,7 @@ class IcebergLayoutsTest {
         return new HadoopTables(new Configuration()).load(published.table().toString());
     }
 
-    private void assertReadExactly(String context) throws IOException {
+    private void assertRowsMatch(String context) throws IOException {
         IcebergRows.assertSame(IcebergRows.expected(published.database), IcebergRows.of(load()), context);
     }
 
@@ -116,11 +116,11 @@ class IcebergLayoutsTest {
             if (!supported.isEmpty()) {
                 String partitionBy = String.join(", ", supported);
                 published.publish(new LayoutOptions(partitionBy, null));
-                assertReadExactly(partitionBy + ", seed " + seed);
+                assertRowsMatch(partitionBy + ", seed " + seed);
                 assertPartitions(load(), partitionBy + ", seed " + seed);
             }
         }
-        assertEquals(80, terms, "transforms that Iceberg's specification has for these types");
+        assertEquals(80, terms, "number of transforms that the Iceberg specification defines for these types");
     }
 
     @Test
@@ -141,7 +141,7 @@ class IcebergLayoutsTest {
             }
         }
         published.publish(layout);
-        assertReadExactly("the second snapshot");
+        assertRowsMatch("the second snapshot");
         Table table = load();
         assertTrue(Integer.parseInt(table.currentSnapshot().summary().get("total-position-deletes")) > 0);
         assertPartitions(table, "the second snapshot");
@@ -169,10 +169,10 @@ class IcebergLayoutsTest {
         table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("renamed", SqlType.TINYINT, true, null));
         published.database.define(table);
         published.publish(new LayoutOptions("renamed", null));
-        assertReadExactly("after dropping a partition column");
+        assertRowsMatch("after dropping a partition column");
         assertPartitions(load(), "after dropping a partition column");
         published.publish(LayoutOptions.NONE);
-        assertReadExactly("without partitions");
+        assertRowsMatch("without partitions");
         Snapshot earlier = load().snapshots().iterator().next();
         IcebergRows.assertSame(
                 first,
