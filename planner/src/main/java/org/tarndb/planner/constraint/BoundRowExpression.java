@@ -22,6 +22,6 @@ public record BoundRowExpression(Expr expr, List<Integer> columns) {
 
     /** Returns the expression with its column references expressed as table ordinals. */
     public Expr withTableOrdinals() {
-        return Exprs.shiftColumns(expr, columns::get);
+        return Exprs.remapColumns(expr, columns::get);
     }
 }

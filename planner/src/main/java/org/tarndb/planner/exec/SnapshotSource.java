@@ -11,12 +11,12 @@ import org.tarndb.txn.snapshot.VersionSelector;
  * The location and version of a table snapshot that a statement reads.
  *
  * @param version the version, or null if it is selected by a local timestamp
- * @param local a timestamp to interpret in the session time zone, or null
+ * @param localTimestamp a timestamp to interpret in the session time zone, or null
  */
 public record SnapshotSource(
         SnapshotLocation location,
         @Nullable VersionSelector version,
-        @Nullable LocalDateTime local) {
+        @Nullable LocalDateTime localTimestamp) {
     public static SnapshotSource of(SnapshotLocation location, VersionSelector version) {
         return new SnapshotSource(location, version, null);
     }
@@ -26,7 +26,9 @@ public record SnapshotSource(
     }
 
     /** Returns the version to read in a session with the specified time zone. */
-    public VersionSelector choice(ZoneId zone) {
-        return local != null ? new VersionSelector.At(local.atZone(zone).toInstant()) : Objects.requireNonNull(version);
+    public VersionSelector selector(ZoneId zone) {
+        return localTimestamp != null
+                ? new VersionSelector.At(localTimestamp.atZone(zone).toInstant())
+                : Objects.requireNonNull(version);
     }
 }

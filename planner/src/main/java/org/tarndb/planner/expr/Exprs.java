@@ -73,11 +73,11 @@ public final class Exprs {
     }
 
     /** Returns a copy of an expression with its column references renumbered. */
-    public static Expr shiftColumns(Expr expr, IntUnaryOperator newIndex) {
+    public static Expr remapColumns(Expr expr, IntUnaryOperator newIndex) {
         if (expr instanceof ColumnRef column) {
             return new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable());
         }
-        return mapChildren(expr, child -> shiftColumns(child, newIndex));
+        return mapChildren(expr, child -> remapColumns(child, newIndex));
     }
 
     /** Collects the indexes of the columns that an expression reads. */

@@ -15,7 +15,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
-import org.tarndb.planner.constraint.SessionRowRules;
+import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -59,7 +59,7 @@ public final class DefaultSession implements Session {
         this.onClose = onClose;
         this.engine = engine;
         this.transaction =
-                new SessionTransaction(engine.database(), new SessionRowRules(engine.checks(), this::emptyContext));
+                new SessionTransaction(engine.database(), new SessionRowEvaluator(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
                 this,
                 new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), transaction));
@@ -238,7 +238,7 @@ public final class DefaultSession implements Session {
                 if (e.code() != ErrorCode.SCHEMA_CHANGED || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                implicit = transaction.beginAgain(implicit);
+                implicit = transaction.beginRetry(implicit);
             } catch (RuntimeException | Error e) {
                 implicit.rollback();
                 throw e;

@@ -215,7 +215,7 @@ final class SessionTransaction implements TransactionInfo {
     }
 
     /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
-    Transaction beginAgain(Transaction failed) {
+    Transaction beginRetry(Transaction failed) {
         Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
         transaction.setCommitMode(failed.commitMode());
         implicit = transaction;

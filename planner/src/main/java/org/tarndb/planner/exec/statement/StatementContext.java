@@ -174,7 +174,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         SnapshotTable table(SnapshotSource source) {
             SnapshotTable table = tables.get(source);
             if (table == null) {
-                table = Snapshots.provider().open(call, source.location(), source.choice(zone));
+                table = Snapshots.provider().open(call, source.location(), source.selector(zone));
                 tables.put(source, table);
             }
             return table;

@@ -16,7 +16,7 @@ import org.tarndb.txn.statement.RowEvaluator;
  * The evaluator of check constraints and column defaults for one session's transactions. Confined to the session's
  * thread.
  */
-public final class SessionRowRules implements RowEvaluator {
+public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
 
@@ -25,7 +25,7 @@ public final class SessionRowRules implements RowEvaluator {
      *
      * @param context supplies the context in which defaults are evaluated
      */
-    public SessionRowRules(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
+    public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;
         this.context = context;
     }
