@@ -116,13 +116,12 @@ final class TableRewriter {
         if (after == null) {
             throw TarnException.internal("locked table is missing from the catalog");
         }
-        RowKeys keys = new RowKeys(after);
         for (int i = 1; rows.next(); i++) {
             byte[] row = after.layout().encode(conversion.convert(table.layout().decode(rows.row()), rows.key()));
-            put(after, keys.keyOf(row, rows.key()), row);
+            put(after, newKey(after, row, rows.key()), row);
             pollCancellation(i);
         }
-        keys.finish();
+
         checkIndexKeys(after);
     }
 
@@ -178,28 +177,13 @@ final class TableRewriter {
         }
     }
 
-    /** The source of keys for rewritten rows: the new primary key, the existing row ID, or a new row ID. */
-    private final class RowKeys {
-        private final TableDef after;
-        private final boolean newIds;
-        private long lastId;
-
-        RowKeys(TableDef after) {
-            this.after = after;
-            this.newIds = !after.hasPrimaryKey() && table.hasPrimaryKey();
+    /** Returns the key of a rewritten row: the new primary key, the existing row ID, or a new row ID. */
+    private byte[] newKey(TableDef after, byte[] row, byte[] oldKey) {
+        if (after.hasPrimaryKey()) {
+            return after.keyCodec().keyOf(after.layout(), row);
         }
-
-        byte[] keyOf(byte[] row, byte[] oldKey) {
-            if (after.hasPrimaryKey()) {
-                return after.keyCodec().keyOf(after.layout(), row);
-            }
-            return newIds ? KeyCodec.ROW_ID.encode(++lastId) : oldKey;
-        }
-
-        void finish() {
-            if (newIds) {
-                transaction.context().setLastRowId(table.id(), lastId);
-            }
-        }
+        return table.hasPrimaryKey()
+                ? KeyCodec.ROW_ID.encode(transaction.context().nextRowId(table.id()))
+                : oldKey;
     }
 }

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.tree.Cursor;
@@ -55,6 +56,12 @@ public final class TransactionContext {
         this.locks = locks;
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.lastObjectId = new AtomicLong(pipeline.tip().catalog().lastObjectId());
+        // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
+        for (TableDef table : pipeline.tip().catalog().tables()) {
+            if (!table.hasPrimaryKey()) {
+                lastRowIds.put(table.id(), new AtomicLong(highestRowId(table.id())));
+            }
+        }
     }
 
     public void afterCommit() {
@@ -79,14 +86,7 @@ public final class TransactionContext {
 
     /** Returns a new hidden row ID, greater than every existing one in the table. */
     public long nextRowId(long tableId) {
-        return lastRowIds
-                .computeIfAbsent(tableId, id -> new AtomicLong(highestRowId(id)))
-                .incrementAndGet();
-    }
-
-    /** Restarts the row ID sequence of a table whose primary key was dropped. */
-    public void setLastRowId(long tableId, long lastRowId) {
-        lastRowIds.put(tableId, new AtomicLong(lastRowId));
+        return lastRowIds.computeIfAbsent(tableId, id -> new AtomicLong()).incrementAndGet();
     }
 
     private long highestRowId(long tableId) {

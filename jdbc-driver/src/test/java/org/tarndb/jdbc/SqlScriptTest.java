@@ -1,0 +1,157 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
+
+/**
+ * Runs the scripts in {@code src/test/sql} on Tarn and, in the interop tier, on PostgreSQL.
+ *
+ * <p>A statement ends at a line that ends with a semicolon. The lines after it that start with {@code -->} hold its rows,
+ * its nonzero update count or its SQLSTATE. Rows are sorted unless the statement contains {@code ORDER BY}. The line
+ * {@code -- @reopen} closes and reopens the database.
+ *
+ * <p>{@code -Dscripts=REGEX} selects scripts by name. In the interop tier, {@code -Drecord=true} replaces the expected
+ * results with PostgreSQL's. Scripts named {@code tarn-*} cover extensions and deliberate differences; they run only on
+ * Tarn, and their results are written by hand.
+ */
+@Tag("both-tiers")
+class SqlScriptTest {
+    private static final Path SCRIPTS = Path.of("src/test/sql");
+    private static final String RESULT = "-->";
+
+    @TempDir
+    Path directory;
+
+    static List<String> scripts() throws IOException {
+        try (Stream<Path> files = Files.list(SCRIPTS)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
+                    .filter(name -> !(ExternalPrograms.ENABLED && name.startsWith("tarn-")))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void returnsExpectedResults(String name) throws Exception {
+        String url = ExternalPrograms.ENABLED ? createPostgresDatabase(name) : "jdbc:tarn:" + directory;
+        List<String> lines = Files.readAllLines(SCRIPTS.resolve(name));
+        List<String> transcript = new ArrayList<>();
+        List<String> differences = new ArrayList<>();
+        StringBuilder sql = new StringBuilder();
+        Connection connection = connect(url);
+        try {
+            for (int i = 0; i < lines.size(); i++) {
+                String line = lines.get(i);
+                transcript.add(line);
+                if (line.equals("-- @reopen")) {
+                    connection.close();
+                    connection = connect(url);
+                }
+                if (line.isBlank() || line.startsWith("--")) {
+                    continue;
+                }
+                sql.append(line).append('\n');
+                if (line.endsWith(";")) {
+                    List<String> expected = lines.subList(i + 1, lines.size()).stream()
+                            .takeWhile(next -> next.startsWith(RESULT))
+                            .toList();
+                    Outcome actual = execute(connection, sql.toString());
+                    if (!actual.lines().equals(expected)) {
+                        differences.add(name + ":" + (i + 1) + ": " + sql + "  expected " + expected + "\n  actual   "
+                                + actual.lines() + " " + actual.error());
+                    }
+                    transcript.addAll(actual.lines());
+                    i += expected.size();
+                    sql.setLength(0);
+                }
+            }
+        } finally {
+            connection.close();
+        }
+        assertTrue(sql.isEmpty(), "unterminated statement: " + sql);
+        if (ExternalPrograms.ENABLED && Boolean.getBoolean("record")) {
+            Files.write(SCRIPTS.resolve(name), transcript);
+        } else {
+            assertTrue(differences.isEmpty(), () -> String.join("\n", differences));
+        }
+    }
+
+    private static String createPostgresDatabase(String name) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(PostgresServer.url());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE DATABASE \"" + name + "\"");
+        }
+        return PostgresServer.url().replace("/postgres?", "/" + name + "?");
+    }
+
+    private static Connection connect(String url) throws SQLException {
+        Connection connection = DriverManager.getConnection(url);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET TIME ZONE 'UTC'");
+        }
+        return connection;
+    }
+
+    /** The result lines of a statement, and its error message, which is reported but not compared. */
+    private record Outcome(List<String> lines, String error) {}
+
+    private static Outcome execute(Connection connection, String sql) {
+        List<String> lines = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            if (statement.execute(sql)) {
+                ResultSet rows = statement.getResultSet();
+                while (rows.next()) {
+                    StringJoiner row = new StringJoiner("|", RESULT + " ", "");
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        row.add(format(rows, column));
+                    }
+                    lines.add(row.toString());
+                }
+            } else if (statement.getUpdateCount() > 0) {
+                lines.add(RESULT + " COUNT " + statement.getUpdateCount());
+            }
+        } catch (SQLException e) {
+            return new Outcome(List.of(RESULT + " ERROR " + e.getSQLState()), String.valueOf(e.getMessage()));
+        }
+        if (!sql.contains("ORDER BY")) {
+            lines.sort(null);
+        }
+        return new Outcome(lines, "");
+    }
+
+    private static String format(ResultSet rows, int column) throws SQLException {
+        Object value = rows.getObject(column);
+        if (value == null) {
+            return "NULL";
+        }
+        if (value instanceof byte[] bytes) {
+            return "\\x" + HexFormat.of().formatHex(bytes);
+        }
+        if (value instanceof Boolean || value instanceof Double || value instanceof Float) {
+            return value.toString();
+        }
+        String text = rows.getString(column).replace("\n", "\\n").replace("\r", "\\r");
+        return text.isEmpty() || text.endsWith(" ") ? "'" + text + "'" : text;
+    }
+}

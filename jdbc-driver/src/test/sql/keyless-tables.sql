@@ -1,0 +1,32 @@
+-- Inserts must not reuse the hidden IDs of rows that a rollback restores.
+CREATE TABLE r (a INT NOT NULL);
+INSERT INTO r VALUES (1), (2), (3);
+--> COUNT 3
+DELETE FROM r WHERE a = 1;
+--> COUNT 1
+BEGIN;
+ALTER TABLE r ADD CONSTRAINT pk PRIMARY KEY (a);
+ALTER TABLE r DROP CONSTRAINT pk;
+ROLLBACK;
+INSERT INTO r VALUES (4);
+--> COUNT 1
+SELECT a FROM r;
+--> 2
+--> 3
+--> 4
+
+-- @reopen
+BEGIN;
+SAVEPOINT s;
+ALTER TABLE r ADD CONSTRAINT pk PRIMARY KEY (a);
+ALTER TABLE r DROP CONSTRAINT pk;
+ROLLBACK TO SAVEPOINT s;
+INSERT INTO r VALUES (5), (6);
+--> COUNT 2
+COMMIT;
+SELECT a FROM r;
+--> 2
+--> 3
+--> 4
+--> 5
+--> 6
