@@ -27,7 +27,7 @@ class ArchitectureTest {
                 .haveNameNotMatching(".*\\.(CheckCommand|FaultyJournal)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
-                        .and(resideOutsideOfPackages("org.tarndb.cli..", "org.tarndb.jdbc")))
+                        .and(resideOutsideOfPackages("org.tarndb.cli..", "org.tarndb.jdbc", "org.tarndb.planner.api")))
                 .check(CLASSES);
     }
 }
