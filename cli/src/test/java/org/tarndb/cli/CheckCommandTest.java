@@ -65,7 +65,7 @@ class CheckCommandTest {
     void missingDatabaseIsNotCorruption() {
         assertEquals(2, check(files.env(2)));
         assertEquals(2, check(files.env(2), DIRECTORY.toString()));
-        assertTrue(errors.toString().contains("There is no database in"));
+        assertTrue(errors.toString().contains("does not exist"));
         files.createDirectories(DIRECTORY);
         files.setContents(DIRECTORY.resolve("notes.txt"), new byte[1]);
         assertEquals(2, check(files.env(2), DIRECTORY.toString()));

@@ -123,7 +123,7 @@ final class CrashDemo {
                     bar.update(percent);
                 }
             }
-            bar.finish("process killed at " + percent + "%");
+            bar.finish("process killed");
         } finally {
             child.destroyForcibly().waitFor();
         }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -33,6 +34,7 @@ public final class Latencies {
 
     private final Map<Phase, Long> phaseEnds = new ConcurrentHashMap<>();
     private final Map<Phase, Histogram> histograms = new HashMap<>();
+    private final Map<Phase, LongAdder> completedWrites = new ConcurrentHashMap<>();
     private final Map<Long, LongAccumulator> maxByInterval = new ConcurrentHashMap<>();
 
     Latencies() {
@@ -46,6 +48,7 @@ public final class Latencies {
 
     /** Records a write in the phase of its scheduled start, or in {@code DURING} if it overlaps the operation. */
     void record(long scheduledNanos, long endNanos) {
+        completedIn(phaseAt(endNanos)).increment();
         Phase phase = phaseAt(scheduledNanos);
         if (phase != Phase.AFTER && phaseAt(endNanos).compareTo(Phase.DURING) >= 0) {
             phase = Phase.DURING;
@@ -58,6 +61,10 @@ public final class Latencies {
                             Math.floorDiv(scheduledNanos, INTERVAL_NANOS), unused -> new LongAccumulator(Math::max, 0))
                     .accumulate(latency);
         }
+    }
+
+    private LongAdder completedIn(Phase phase) {
+        return completedWrites.computeIfAbsent(phase, unused -> new LongAdder());
     }
 
     private Phase phaseAt(long nanos) {
@@ -75,10 +82,10 @@ public final class Latencies {
         return Objects.requireNonNull(histograms.get(phase));
     }
 
-    /** Returns the throughput of a completed phase other than the warm-up. */
+    /** Returns the rate at which writes completed in a finished phase other than the warm-up. */
     double writesPerSecond(Phase phase) {
         Phase previous = PHASES.get(PHASES.indexOf(phase) - 1);
-        return histogram(phase).getTotalCount() * 1e9 / Math.max(1, endOf(phase) - endOf(previous));
+        return completedIn(phase).sum() * 1e9 / Math.max(1, endOf(phase) - endOf(previous));
     }
 
     /** Returns the maximum latency of each interval in milliseconds, keyed by seconds since the operation started. */

@@ -47,7 +47,8 @@ class LatenciesTest {
     }
 
     @Test
-    void computesThroughputFromPhaseLength() {
+    void throughputCountsOnlyWritesCompletedInPhase() {
+        recordMillis(200, 350);
         recordMillis(210, 211);
         recordMillis(220, 221);
         assertEquals(20.0, latencies.writesPerSecond(Phase.DURING));

@@ -26,7 +26,7 @@ import org.tarndb.storage.env.Env;
  * thrown as {@link IllegalStateException}. Thread-safe.
  */
 final class SnapshotChecker implements AutoCloseable {
-    private static final long INTERVAL_MILLIS = 300;
+    private static final long INTERVAL_MILLIS = 500;
 
     /** A row of {@code SHOW SNAPSHOTS}. The CSN (commit sequence number) identifies the published database state. */
     private record Version(long number, long csn, String publicationId) {}
