@@ -56,4 +56,25 @@ class SqlReferenceTest {
             return Objects.toString(rows.getObject(1), "NULL");
         }
     }
+
+    @Test
+    void acceptsNowAsDefault() throws SQLException {
+        try (Connection fresh = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement sql = fresh.createStatement()) {
+            sql.execute("CREATE TABLE t (created TIMESTAMP DEFAULT now() NOT NULL)");
+            assertEquals(1, sql.executeUpdate("INSERT INTO t DEFAULT VALUES"));
+        }
+    }
+
+    @Test
+    void suggestsQuotedTableName() throws SQLException {
+        try (Connection fresh = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement sql = fresh.createStatement()) {
+            sql.execute("CREATE TABLE \"Orders\" (id INT)");
+            SQLException error = assertThrows(SQLException.class, () -> sql.execute("SELECT * FROM Orders"));
+            assertEquals(
+                    "table \"orders\" does not exist (line 1, column 15)\n  Hint: Did you mean \"Orders\"?",
+                    error.getMessage());
+        }
+    }
 }

@@ -72,7 +72,10 @@ final class SyntaxHints {
 
     @Nullable
     String suggest() {
-        String hint = parenthesisHint();
+        String hint = dialectHint();
+        if (hint == null) {
+            hint = parenthesisHint();
+        }
         if (hint == null) {
             hint = operatorHint();
         }
@@ -83,6 +86,21 @@ final class SyntaxHints {
             hint = keywordHint();
         }
         return hint != null ? hint : missingCommaHint();
+    }
+
+    /** Recognizes common syntax of other SQL dialects. */
+    private @Nullable String dialectHint() {
+        if (follows(TarnLexer.INDEX, "CONCURRENTLY") && tokens.get(0).getType() != TarnLexer.DROP) {
+            return "Remove CONCURRENTLY and add ONLINE at the end of the statement.";
+        }
+        return follows(TarnLexer.SELECT, "TOP") ? "Use LIMIT instead of TOP." : null;
+    }
+
+    /** Returns whether the two tokens before the error are this keyword and this word. */
+    private boolean follows(int keyword, String word) {
+        return index >= 2
+                && tokens.get(index - 2).getType() == keyword
+                && tokens.get(index - 1).getText().equalsIgnoreCase(word);
     }
 
     private @Nullable String parenthesisHint() {

@@ -65,14 +65,27 @@ final class TypeBuilder {
         this.source = source;
     }
 
+    /** Suggests the equivalent of another dialect's type, or else a similarly spelled type. */
+    private static @Nullable String unknownTypeHint(String name) {
+        return switch (name) {
+            case "INT2" -> "Use SMALLINT.";
+            case "INT8" -> "Use BIGINT.";
+            case "FLOAT4" -> "Use REAL.";
+            case "BYTEA" -> "Use VARBINARY.";
+            case "DATETIME" -> "Use TIMESTAMP.";
+            case "TIMESTAMPTZ" -> "Use TIMESTAMP WITH TIME ZONE.";
+            case "SMALLSERIAL", "SERIAL", "BIGSERIAL" ->
+                "Sequences are not supported. To generate keys, use UUID DEFAULT gen_random_uuid().";
+            default -> Suggestions.didYouMean(name, KINDS.keySet());
+        };
+    }
+
     TypeName type(TypeNameContext context) {
         String name = name(context);
         Kind kind = KINDS.get(name);
         if (kind == null) {
             throw source.error(
-                    context,
-                    "type \"" + name.toLowerCase(Locale.ROOT) + "\" does not exist",
-                    Suggestions.didYouMean(name, KINDS.keySet()));
+                    context, "type \"" + name.toLowerCase(Locale.ROOT) + "\" does not exist", unknownTypeHint(name));
         }
         Integer precision = precision(context);
         Integer scale = argument(context.typeArguments(), 1);

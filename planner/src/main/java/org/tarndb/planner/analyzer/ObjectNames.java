@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
@@ -47,9 +48,12 @@ public final class ObjectNames {
         int ordinal = table.ordinalOf(column.text());
         if (ordinal < 0) {
             throw errorAt(
-                    column,
-                    ErrorCode.UNDEFINED_COLUMN,
-                    "column \"" + column + "\" of table \"" + table.name() + "\" does not exist");
+                            column,
+                            ErrorCode.UNDEFINED_COLUMN,
+                            "column \"" + column + "\" of table \"" + table.name() + "\" does not exist")
+                    .withHint(SpellingHints.suggest(
+                            column.text(),
+                            table.columns().stream().map(ColumnDef::name).toList()));
         }
         return ordinal;
     }
@@ -64,9 +68,21 @@ public final class ObjectNames {
         TableDef table = catalog.table(qualified);
         if (table == null) {
             requireSchema(qualified.schema(), catalog);
-            throw errorAt(name, ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist");
+            throw errorAt(name, ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist")
+                    .withHint(suggestTable(qualified.name(), qualified.schema(), catalog));
         }
         return table;
+    }
+
+    /** Returns a hint that names a similarly spelled table in the schema, or null if there is none. */
+    public static @Nullable String suggestTable(String name, String schema, Catalog catalog) {
+        return SpellingHints.suggest(
+                name,
+                catalog.tables().stream()
+                        .map(TableDef::name)
+                        .filter(table -> table.schema().equals(schema))
+                        .map(TableName::name)
+                        .toList());
     }
 
     /**

@@ -285,6 +285,7 @@ public final class SimpleBinder {
                 arguments.isEmpty() ? Call.of(Function.RANDOM_UUID, SqlType.UUID) : null;
             case "tarn_transaction_id" ->
                 arguments.isEmpty() ? Call.of(Function.TARN_TRANSACTION_ID, SqlType.VARCHAR) : null;
+            case "now" -> arguments.isEmpty() ? Call.of(Function.CURRENT_TIMESTAMP, SqlType.TIMESTAMP_TZ) : null;
             case "upper" -> textFunction(Function.UPPER, arguments);
             case "lower" -> textFunction(Function.LOWER, arguments);
             case "coalesce" -> coalesce(arguments);

@@ -3,6 +3,7 @@ package org.tarndb.planner.calcite;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.planner.analyzer.SpellingHints;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -39,7 +40,7 @@ final class TargetResolver {
                             "column \"" + name.text() + "\" of table \""
                                     + table.name().name() + "\" does not exist",
                             name)
-                    .withHint(ValidationErrors.suggest(
+                    .withHint(SpellingHints.suggest(
                             name.text(),
                             table.columns().stream()
                                     .map(column -> column.name())

@@ -1,9 +1,7 @@
 package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,11 +18,12 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.SpellingHints;
 import org.tarndb.planner.calcite.operator.Operators;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -185,7 +184,7 @@ final class ValidationErrors {
                             ErrorCode.UNDEFINED_COLUMN,
                             "column \"" + cleanUp(column.group(1)) + "\" does not exist",
                             error)
-                    .withHint(suggest(name, columnNames()));
+                    .withHint(SpellingHints.suggest(name, columnNames()));
         }
         Matcher function = FUNCTION.matcher(text);
         if (function.matches()) {
@@ -194,7 +193,7 @@ final class ValidationErrors {
                             "function " + function.group(1) + "("
                                     + cleanUp(function.group(2)).replaceAll("[<>]", "") + ") does not exist",
                             error)
-                    .withHint(suggest(function.group(1), Operators.functionNames()));
+                    .withHint(SpellingHints.suggest(function.group(1), Operators.functionNames()));
         }
         return new TarnException(ErrorCode.INVALID_QUERY, "invalid query: " + cleanUp(text), error);
     }
@@ -225,24 +224,19 @@ final class ValidationErrors {
     private TarnException undefinedObject(String name) {
         if (isQualifier(name) || fromNames().stream().noneMatch(from -> from.contains(lastPart(name)))) {
             return new TarnException(ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"")
-                    .withHint(suggest(name, tableNames()));
+                    .withHint(SpellingHints.suggest(name, tableNames()));
         }
         return isSchema(name) ? undefinedSchema(name, catalog) : undefinedTable(lastPart(name), catalog, schema);
     }
 
     static TarnException undefinedSchema(String name, Catalog catalog) {
         return new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
-                .withHint(suggest(name, catalog.schemas()));
+                .withHint(SpellingHints.suggest(name, catalog.schemas()));
     }
 
     static TarnException undefinedTable(String name, Catalog catalog, String schema) {
-        List<String> names = catalog.tables().stream()
-                .map(TableDef::name)
-                .filter(table -> table.schema().equals(schema))
-                .map(TableName::name)
-                .toList();
         return new TarnException(ErrorCode.UNDEFINED_TABLE, "table \"" + name + "\" does not exist")
-                .withHint(suggest(name, names));
+                .withHint(ObjectNames.suggestTable(name, schema, catalog));
     }
 
     private boolean isQualifier(String name) {
@@ -287,38 +281,6 @@ final class ValidationErrors {
             }
         }
         return names;
-    }
-
-    /** Returns a hint that suggests the most similar other name, or null if no name is close enough. */
-    static @Nullable String suggest(String name, Collection<String> names) {
-        String best = "";
-        int bestDistance = Math.min(name.length(), Math.max(1, name.length() / 3) + 1);
-        for (String candidate : names) {
-            int distance = distance(name.toUpperCase(Locale.ROOT), candidate.toUpperCase(Locale.ROOT));
-            if (distance < bestDistance && !candidate.equals(name)) {
-                bestDistance = distance;
-                best = candidate;
-            }
-        }
-        return best.isEmpty() ? null : "Did you mean \"" + best + "\"?";
-    }
-
-    /** Returns the Levenshtein edit distance between two strings. */
-    private static int distance(String a, String b) {
-        int[] row = new int[b.length() + 1];
-        for (int j = 0; j < row.length; j++) {
-            row[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            int diagonal = row[0];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                int substitution = diagonal + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                diagonal = row[j];
-                row[j] = Math.min(substitution, Math.min(row[j], row[j - 1]) + 1);
-            }
-        }
-        return row[b.length()];
     }
 
     /** A visitor that collects the table names and aliases in all FROM clauses of a statement. */

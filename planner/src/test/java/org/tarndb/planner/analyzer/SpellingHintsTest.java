@@ -1,4 +1,4 @@
-package org.tarndb.planner.calcite;
+package org.tarndb.planner.analyzer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,6 +19,6 @@ class SpellingHintsTest {
             NAME | OTHER |
             """)
     void suggestsOnlySimilarNames(String name, String existingName, String hint) {
-        assertEquals(hint, ValidationErrors.suggest(name, List.of(existingName)));
+        assertEquals(hint, SpellingHints.suggest(name, List.of(existingName)));
     }
 }
