@@ -71,7 +71,7 @@ final class OrderWriter implements AutoCloseable {
         uniqueIndexState = state;
     }
 
-    /** Writes until {@code stop} is released or an unexpected error occurs. Only successful regular writes are timed. */
+    /** Writes until {@code stop} is released or a write fails unexpectedly. Duplicates are not timed. */
     void run(WriteStatistics statistics, CountDownLatch stop) {
         Schedule schedule = new Schedule(options.rate, System.nanoTime());
         // Start with one duplicate of each kind, so that even the shortest run covers both.

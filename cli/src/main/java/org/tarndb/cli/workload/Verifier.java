@@ -26,8 +26,8 @@ public final class Verifier {
     }
 
     /**
-     * Compares a full scan with the ledger and looks up every key in every index. On Tarn, also runs {@code CHECK TABLE},
-     * whose entry counts prove that the indexes have no extra entries.
+     * Compares a full scan with the ledger and looks up every key in every index. On Tarn, also runs
+     * {@code CHECK TABLE}, whose entry counts prove that the indexes have no extra entries.
      */
     public static Result verify(Target target, Ledger ledger, List<OrderIndex> indexes) throws SQLException {
         try (Connection connection = target.connect()) {

@@ -24,7 +24,7 @@ import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Orders;
 import org.tarndb.cli.workload.Target;
 
-/** A benchmark of publishing TPC-H orders to local files. The baseline is DuckDB's Parquet export, which does not sync. */
+/** A benchmark of publishing TPC-H orders to local files. The baseline is DuckDB's unsynced Parquet export. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -36,8 +36,8 @@ enum Engine {
     }
 
     /**
-     * Returns the target for a new database. On disk, every engine except H2 syncs each commit. SQLite always uses a file,
-     * because WAL mode requires one; "in memory" disables syncing instead.
+     * Returns the target for a new database. On disk, every engine except H2 syncs each commit. SQLite always uses a
+     * file, because WAL mode requires one; "in memory" disables syncing instead.
      */
     Target createTarget(Path directory, boolean onDisk) {
         String file = directory.resolve("db").toString();
