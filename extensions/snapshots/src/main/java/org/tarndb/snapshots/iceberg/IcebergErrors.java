@@ -15,7 +15,6 @@ import org.tarndb.storage.error.TarnException;
 
 /** Translation of Iceberg exceptions to {@link TarnException}. */
 public final class IcebergErrors {
-
     private IcebergErrors() {}
 
     /** Returns a message naming the missing object that caused a failure, or null if the failure has another cause. */

@@ -32,7 +32,6 @@ import org.tarndb.storage.type.Values;
  * the Iceberg library does not order them bytewise. Decimals stored as text have none either.
  */
 public final class IcebergFiles {
-
     private static final int BOUND_LENGTH = 16;
     private static final int NANOS_PER_MICRO = 1000;
 

@@ -88,14 +88,14 @@ public final class Partitioner {
     private record TruncateCheck(FileColumn column, int position, String transform) {
         /** Returns the check for a field, or null if the field does not truncate a number. */
         static @Nullable TruncateCheck of(PartitionField field, FileSchema schema) {
-            int place = schema.indexOf(field.sourceId());
-            FileColumn column = schema.columns().get(place);
+            int position = schema.indexOf(field.sourceId());
+            FileColumn column = schema.columns().get(position);
             String transform = field.transform().toString();
             boolean isNumber = switch (column.fileType()) {
                 case INTEGER, BIGINT, DECIMAL -> true;
                 default -> false;
             };
-            return isNumber && transform.startsWith("truncate") ? new TruncateCheck(column, place, transform) : null;
+            return isNumber && transform.startsWith("truncate") ? new TruncateCheck(column, position, transform) : null;
         }
 
         /** Throws NUMERIC_OUT_OF_RANGE if truncating the row's value underflowed. */

@@ -29,7 +29,6 @@ import org.tarndb.snapshots.manifeststore.JdbcTransactions.SqlWork;
  * Thread-safe.
  */
 public final class JdbcManifestStore implements ExternalManifestStore {
-
     private final ConnectionSource connections;
     private final JdbcTransactions transactions;
     private final ManifestSql table;

@@ -13,7 +13,6 @@ import org.tarndb.storage.env.Env;
  * large share of a small run. Thread-safe.
  */
 public final class ProbeCache {
-
     private record Store(URI location, Map<String, String> options) {}
 
     private final Env env;

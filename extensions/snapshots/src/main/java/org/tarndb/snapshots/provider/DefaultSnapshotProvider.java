@@ -89,7 +89,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     new PublishJob.Target(table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
         }
         UUID id = request.call().env().entropy().nextUuid();
-        PublishJob publication = new PublishJob(id, request.databaseId(), request.version(), targets);
+        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets);
         try (TableHandle target =
                 TableHandle.openForWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
             PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
@@ -100,7 +100,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                             publishOptions,
                             request.cache(),
                             request.tipCsn())
-                    .publish(publication, request.listener(), request.call().cancellation());
+                    .publish(job, request.listener(), request.call().cancellation());
             List<PublishedTable> results = new ArrayList<>();
             for (int i = 0; i < published.size(); i++) {
                 results.add(result(request.tables().get(i), published.get(i), target, tableLocations.get(i)));
@@ -110,11 +110,11 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     @Override
-    public void check(List<TableDef> tables, SnapshotLocation to) {
-        TableOptions options = TableOptions.of(to);
+    public void check(List<TableDef> tables, SnapshotLocation destination) {
+        TableOptions options = TableOptions.of(destination);
         options.requireKnownTables(
                 tables.stream().map(DefaultSnapshotProvider::nameOf).toList());
-        TableLocation target = tableLocations(to, tables).get(0);
+        TableLocation target = tableLocations(destination, tables).get(0);
         ObjectStores.check(target.root(), target.storeOptions());
         String manifestStore = target.manifestStoreName();
         if (manifestStore != null) {
@@ -156,8 +156,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     /** Resolves the location of each table, ignoring layout options. */
-    private static List<TableLocation> tableLocations(SnapshotLocation to, List<TableDef> tables) {
-        SnapshotLocation location = TableOptions.of(to).location();
+    private static List<TableLocation> tableLocations(SnapshotLocation destination, List<TableDef> tables) {
+        SnapshotLocation location = TableOptions.of(destination).location();
         if (tables.size() == 1 && !location.isParent()) {
             return List.of(TableLocation.ofTable(location));
         }
@@ -168,7 +168,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                 throw new TarnException(
                                 ErrorCode.INVALID_PARAMETER_VALUE,
                                 "table \"" + table.name() + "\" would share directory \"" + target.prefix() + "\" in \""
-                                        + to + "\" with another table")
+                                        + destination + "\" with another table")
                         .withHint("Publish the tables to different locations.");
             }
             tableLocations.add(target);
@@ -270,22 +270,22 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     @Override
-    public void finalizePending(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        forEachRegistered(call, to, tables, ManifestLog::getLatestManifestLocation);
+    public void finalizePending(SnapshotCall call, SnapshotLocation destination, List<TableDef> tables) {
+        forEachRegistered(call, destination, tables, ManifestLog::getLatestManifestLocation);
     }
 
     @Override
-    public void unregister(SnapshotCall call, SnapshotLocation to, List<TableDef> tables) {
-        forEachRegistered(call, to, tables, ManifestLog::unregister);
+    public void unregister(SnapshotCall call, SnapshotLocation destination, List<TableDef> tables) {
+        forEachRegistered(call, destination, tables, ManifestLog::unregister);
     }
 
     /** Applies an action to each table that uses a manifest store. */
     private void forEachRegistered(
             SnapshotCall call,
-            SnapshotLocation to,
+            SnapshotLocation destination,
             List<TableDef> tables,
             BiConsumer<ManifestLog, ManifestTable> action) {
-        for (TableLocation tableLocation : tableLocations(to, tables)) {
+        for (TableLocation tableLocation : tableLocations(destination, tables)) {
             if (tableLocation.manifestStoreName() == null) {
                 continue;
             }

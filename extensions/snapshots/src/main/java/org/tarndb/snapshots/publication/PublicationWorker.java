@@ -39,7 +39,6 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
  * Any thread may alter or stop the worker, which cancels the current run unless it has already claimed its versions.
  */
 final class PublicationWorker {
-
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final Env env;

@@ -34,7 +34,6 @@ import org.tarndb.txn.snapshot.RunStatus;
  * differences. For other files, each key is looked up in both trees.
  */
 final class TreeDiffChanges implements Changes {
-
     private final Tree<byte[]> before;
     private final Tree<byte[]> after;
     private final RowConverter rows;

@@ -172,11 +172,12 @@ public abstract class FailureTableSuite extends ProtocolSuite {
                     .after(
                             Operation.ROW_ADD,
                             "",
-                            () -> assertEquals(1, fixture.process("helper").latest()));
+                            () -> assertEquals(
+                                    1, fixture.process("finalizing reader").latest()));
             writer.faults().loseResponse(Operation.ROW_ADD, "", 1);
             assertEquals(1, writer.append("one").version());
             assertEquals(List.of("one"), writer.ids());
-            assertEquals(0, writer.faults().count(Operation.DELETE), "the helper cleaned up");
+            assertEquals(0, writer.faults().count(Operation.DELETE), "the reader cleaned up");
             assertEquals(List.of(), fixture.staging());
         });
     }
@@ -326,7 +327,7 @@ public abstract class FailureTableSuite extends ProtocolSuite {
                             Operation.GET,
                             STAGING,
                             1,
-                            () -> fixture.process("helper").latest());
+                            () -> fixture.process("finalizing reader").latest());
             assertEquals(1, reader.latest());
         });
     }

@@ -206,7 +206,7 @@ public abstract class ManifestStoreContract {
             for (int i = 0; i < racers.length; i++) {
                 int racer = i;
                 racers[i] = () -> {
-                    if (store.putIfExists(row(A, contended, "helper " + racer), "staging")) {
+                    if (store.putIfExists(row(A, contended, "finalizer " + racer), "staging")) {
                         wins.incrementAndGet();
                         winner.set(racer);
                     }
@@ -215,7 +215,7 @@ public abstract class ManifestStoreContract {
             Interleavings.inParallel(racers);
             assertEquals(1, wins.get());
             assertEquals(
-                    "helper " + winner.get(),
+                    "finalizer " + winner.get(),
                     store.get(A, contended).orElseThrow().path());
         }
     }

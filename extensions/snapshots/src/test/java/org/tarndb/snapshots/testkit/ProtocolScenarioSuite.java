@@ -120,17 +120,17 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
     @MethodSource("configurations")
     void recognizesOwnClaimReportedAsDuplicate(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
-            for (boolean helped : new boolean[] {false, true}) {
+            for (boolean finalized : new boolean[] {false, true}) {
                 TestProcess writer = fixture.process("writer");
                 // Simulate a client retry: the first request succeeds and the second finds its row.
                 writer.faults().before(Operation.ROW_ADD, "", 1, () -> {
-                    ManifestRow row = pendingRow(fixture, helped ? 2 : 1);
+                    ManifestRow row = pendingRow(fixture, finalized ? 2 : 1);
                     assertTrue(fixture.rows().putIfNotExists(List.of(ManifestClaim.of(row))));
-                    if (helped) {
-                        fixture.process("helper").latest();
+                    if (finalized) {
+                        fixture.process("finalizing reader").latest();
                     }
                 });
-                writer.append(helped ? "two" : "one");
+                writer.append(finalized ? "two" : "one");
             }
             assertEquals(List.of("one", "two"), fixture.process("reader").ids());
             assertEquals(List.of(), fixture.staging());
