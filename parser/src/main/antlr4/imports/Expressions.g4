@@ -1,95 +1,91 @@
-/* Expressions, from lowest to highest precedence, and data types. */
+/* Expressions and data types. An expression is a flat list of operations; OperatorChain applies their precedence. */
 parser grammar Expressions;
 
 expression
-    : conjunction (OR conjunction)*
+    : operand operation*
     ;
 
-conjunction
-    : negation (AND negation)*
-    ;
-
-negation
-    : NOT* predicate
-    ;
-
-// Comparison operators are non-associative: a < b < c is an error.
-predicate
-    : rangePredicate (comparisonOperator (rangePredicate | quantifiedQuery))? truthTest*
-    ;
-
-truthTest
-    : IS NOT? NULL_
-    | IS NOT? truthValue
-    | IS NOT? DISTINCT FROM value
-    ;
-
-truthValue
-    : TRUE_ | FALSE_ | UNKNOWN
-    ;
-
-comparisonOperator
-    : EQUAL | NOT_EQUAL | LESS | LESS_OR_EQUAL | GREATER | GREATER_OR_EQUAL
-    ;
-
-quantifiedQuery
-    : (ANY | SOME | ALL) subquery
-    ;
-
-rangePredicate
-    : value (NOT? rangeTest)?
-    ;
-
-rangeTest
-    : BETWEEN (SYMMETRIC | ASYMMETRIC)? low=value AND high=value
-    | IN (subquery | LPAREN expressionList RPAREN)
-    | (LIKE | ILIKE) pattern=value (ESCAPE escape=value)?
-    ;
-
+// An expression without keyword operators, for clauses in which AND, NOT or IN can follow (b_expr in PostgreSQL).
 value
-    : sum (CONCAT sum)*
+    : prefixOperator* primary valueOperation*
     ;
 
-sum
-    : product ((PLUS | MINUS) product)*
+operand
+    : (NOT | prefixOperator)* primary
     ;
 
-product
-    : signed ((STAR | SLASH | PERCENT) signed)*
+operation
+    : valueOperation                                                  # symbolOperation
+    | (AND | OR) operand                                              # logicalOperation
+    | (IS NOT? NULL_ | ISNULL | NOTNULL)                              # nullTest
+    | IS NOT? truth=(TRUE_ | FALSE_ | UNKNOWN)                        # truthTest
+    | IS NOT? form=IDENTIFIER? NORMALIZED                             # normalizedTest
+    | IS NOT? DISTINCT FROM operand                                   # distinctTest
+    | NOT? BETWEEN (SYMMETRIC | ASYMMETRIC)? value AND operand        # betweenTest
+    | NOT? IN (subquery | LPAREN expressionList RPAREN)               # inTest
+    | NOT? (LIKE | ILIKE) (operand | quantified)                      # likeTest
+    | NOT? SIMILAR TO operand                                         # similarTest
+    | ESCAPE operand                                                  # escapeClause
+    | OVERLAPS primary                                                # overlapsTest
+    | collation                                                       # collateClause
     ;
 
-signed
-    : (PLUS | MINUS)* suffixed
+valueOperation
+    : infixOperator (operand | quantified)                            # infixOperation
+    | DOUBLE_COLON typeName                                           # castOperation
+    | AT (TIME ZONE operand | LOCAL)                                  # zoneOperation
     ;
 
-suffixed
-    : primary suffix*
+prefixOperator
+    : PLUS | MINUS | OTHER_OPERATOR
     ;
 
-suffix
-    : DOUBLE_COLON typeName
-    | AT TIME ZONE primary
+// After an operand, a question mark cannot be a parameter, so it need not be doubled.
+infixOperator
+    : operatorSymbol
+    | QUESTION (BAR | AMPERSAND)?
+    | OPERATOR LPAREN (identifier DOT)? operatorSymbol RPAREN
+    ;
+
+operatorSymbol
+    : EQUAL | NOT_EQUAL | LESS | LESS_OR_EQUAL | GREATER | GREATER_OR_EQUAL
+    | PLUS | MINUS | STAR | SLASH | PERCENT | CARET | BAR | AMPERSAND | OTHER_OPERATOR
+    ;
+
+quantified
+    : (ANY | SOME | ALL) (subquery | LPAREN expression RPAREN)
+    ;
+
+collation
+    : COLLATE qualifiedName
     ;
 
 primary
     : literal
-    | parameter
+    | typedLiteral
     | specialValue
     | caseExpression
     | cast
     | exists
-    | subquery
-    | parenthesized
     | rowConstructor
     | arrayConstructor
     | nextValue
     | specialCall
     | functionCall
-    | columnReference
+    | columnReference subscript*
+    | (parameter | subquery | parenthesized) (subscript | fieldSelection)*
+    ;
+
+subscript
+    : LBRACKET (lower=expression (COLON upper=expression?)? | COLON upper=expression?) RBRACKET
+    ;
+
+fieldSelection
+    : DOT identifier
     ;
 
 parameter
-    : QUESTION
+    : QUESTION | NUMBERED_PARAMETER
     ;
 
 exists
@@ -102,12 +98,12 @@ parenthesized
     ;
 
 rowConstructor
-    : ROW LPAREN expressionList RPAREN
+    : ROW LPAREN expressionList? RPAREN
     | ROW subquery
     ;
 
 arrayConstructor
-    : ARRAY LBRACKET expressionList? RBRACKET
+    : ARRAY (LBRACKET expressionList? RBRACKET | subquery)
     ;
 
 nextValue
@@ -115,7 +111,7 @@ nextValue
     ;
 
 columnReference
-    : qualifiedName
+    : qualifiedName (DOT STAR)?
     ;
 
 expressionList
@@ -127,17 +123,12 @@ subquery
     ;
 
 literal
-    : NULL_
-    | TRUE_
-    | FALSE_
-    | EXACT_NUMBER
-    | APPROXIMATE_NUMBER
-    | STRING
-    | HEX_STRING
-    | DATE STRING
-    | (TIME | TIMESTAMP) timeZone? STRING
-    | INTERVAL (PLUS | MINUS)? STRING intervalQualifier
-    | INTERVAL STRING
+    : NULL_ | TRUE_ | FALSE_ | EXACT_NUMBER | STRING | NATIONAL_STRING | HEX_STRING | BIT_STRING
+    ;
+
+typedLiteral
+    : INTERVAL typeArguments? STRING intervalQualifier?
+    | simpleType STRING
     ;
 
 specialValue
@@ -146,12 +137,13 @@ specialValue
     | CURRENT_USER
     | SESSION_USER
     | CURRENT_ROLE
-    | CURRENT_SCHEMA
+    | USER
+    | CURRENT_SCHEMA (LPAREN RPAREN)?
     | CURRENT_CATALOG
     ;
 
 caseExpression
-    : CASE operand=expression? whenClause+ (ELSE otherwise=expression)? END
+    : CASE subject=expression? whenClause+ (ELSE otherwise=expression)? END
     ;
 
 whenClause
@@ -164,16 +156,14 @@ cast
 
 specialCall
     : EXTRACT LPAREN (identifier | STRING) FROM expression RPAREN                # extract
-    | POSITION LPAREN needle=value (IN haystack=value | COMMA expression) RPAREN # position
+    | POSITION LPAREN needle=value IN haystack=value RPAREN                      # position
     | SUBSTRING LPAREN text=expression substringRange? RPAREN                    # substring
     | TRIM LPAREN trimOperands RPAREN                                            # trim
     | OVERLAY LPAREN text=expression overlayRange RPAREN                         # overlay
     ;
 
 trimOperands
-    : trimSide characters=expression? FROM source=expression
-    | characters=expression FROM source=expression
-    | source=expression (COMMA characters=expression)?
+    : trimSide? (first=expression (FROM source=expression)? | FROM source=expression) (COMMA last=expression)?
     ;
 
 overlayRange
@@ -184,6 +174,7 @@ overlayRange
 substringRange
     : FROM start=expression (FOR length=expression)?
     | FOR length=expression (FROM start=expression)?
+    | SIMILAR value ESCAPE value
     | (COMMA expression)+
     ;
 
@@ -201,7 +192,11 @@ functionCall
     ;
 
 callArguments
-    : (ALL | DISTINCT)? expressionList orderBy?
+    : (ALL | DISTINCT)? argument (COMMA argument)* orderBy?
+    ;
+
+argument
+    : (identifier (ARROW | COLON_EQUAL))? expression
     ;
 
 nullTreatment
@@ -235,15 +230,18 @@ frameExclusion
     ;
 
 typeName
-    : INTERVAL intervalQualifier?
-    | (TIME | TIMESTAMP) (LPAREN EXACT_NUMBER RPAREN)? timeZone?
+    : (INTERVAL (intervalQualifier | typeArguments)? | simpleType) ARRAY? (LBRACKET EXACT_NUMBER? RBRACKET)*
+    ;
+
+simpleType
+    : (TIME | TIMESTAMP) typeArguments? timeZone?
     | DOUBLE PRECISION
-    | (CHAR | CHARACTER | BINARY) (VARYING | LARGE OBJECT)? typeArguments?
-    | identifier typeArguments?
+    | (NATIONAL? (CHAR | CHARACTER) | NCHAR | BINARY | BIT) (VARYING | LARGE OBJECT)? typeArguments?
+    | functionName typeArguments?
     ;
 
 typeArguments
-    : LPAREN EXACT_NUMBER (COMMA EXACT_NUMBER)? RPAREN
+    : LPAREN EXACT_NUMBER (COMMA MINUS? EXACT_NUMBER)* RPAREN
     ;
 
 timeZone
@@ -251,8 +249,7 @@ timeZone
     ;
 
 intervalQualifier
-    : start=intervalField (LPAREN EXACT_NUMBER (COMMA EXACT_NUMBER)? RPAREN)?
-        (TO end=intervalField (LPAREN fraction=EXACT_NUMBER RPAREN)?)?
+    : intervalField (TO intervalField)? typeArguments?
     ;
 
 intervalField

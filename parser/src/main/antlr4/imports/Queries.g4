@@ -2,7 +2,7 @@
 parser grammar Queries;
 
 query
-    : with? queryBody orderBy? rowLimit? lockClause*
+    : with? queryBody orderBy? (rowLimit lockClause* | lockClause+ rowLimit?)?
     ;
 
 with
@@ -10,7 +10,7 @@ with
     ;
 
 commonTable
-    : identifier identifierList? AS subquery
+    : identifier identifierList? AS (NOT? MATERIALIZED)? subquery
     ;
 
 queryBody
@@ -28,7 +28,7 @@ setQuantifier
 queryPrimary
     : select
     | values
-    | TABLE qualifiedName
+    | TABLE ONLY? qualifiedName
     | subquery
     ;
 
@@ -48,7 +48,7 @@ assignable
     ;
 
 select
-    : SELECT setQuantifier? selectItem (COMMA selectItem)*
+    : SELECT ((distinctOn | setQuantifier)? selectItem (COMMA selectItem)*)?
         (FROM tableReference (COMMA tableReference)*)?
         (WHERE where=expression)?
         groupBy?
@@ -59,8 +59,11 @@ select
 
 selectItem
     : STAR
-    | qualifiedName DOT STAR
-    | expression (AS? identifier)?
+    | expression (AS label | bareLabel)?
+    ;
+
+distinctOn
+    : DISTINCT ON (LPAREN expressionList RPAREN | subquery)
     ;
 
 groupBy
@@ -99,15 +102,14 @@ joinType
     ;
 
 tableFactor
-    : qualifiedName timePoint? tableAlias?
+    : (ONLY? qualifiedName STAR? | ONLY LPAREN qualifiedName RPAREN) timePoint? tableAlias?
     | LATERAL? tableCall tableAlias?
     | LATERAL? subquery tableAlias?
-    | LPAREN tableReference RPAREN
+    | LPAREN tableReference RPAREN tableAlias?
     ;
 
 tableCall
-    : qualifiedName LPAREN expressionList? RPAREN (WITH ORDINALITY)?
-    | qualifiedName subquery (WITH ORDINALITY)?
+    : functionName (LPAREN (argument (COMMA argument)*)? RPAREN | subquery) (WITH ORDINALITY)?
     ;
 
 timePoint
@@ -124,13 +126,12 @@ orderBy
     ;
 
 sortItem
-    : expression (ASC | DESC)? (NULLS (FIRST | LAST))?
+    : expression (ASC | DESC | USING (LESS | GREATER))? (NULLS (FIRST | LAST))?
     ;
 
 rowLimit
-    : LIMIT (ALL | limit=value) (OFFSET offset=value (ROW | ROWS)?)?
+    : (LIMIT (ALL | limit=value) | fetch) (OFFSET offset=value (ROW | ROWS)?)?
     | OFFSET offset=value (ROW | ROWS)? (LIMIT (ALL | limit=value) | fetch)?
-    | fetch
     ;
 
 fetch
@@ -138,7 +139,7 @@ fetch
     ;
 
 lockClause
-    : FOR (UPDATE | SHARE) (OF qualifiedName (COMMA qualifiedName)*)? lockWait?
+    : FOR ((NO KEY)? UPDATE | KEY? SHARE) (OF qualifiedName (COMMA qualifiedName)*)? lockWait?
     ;
 
 lockWait

@@ -69,7 +69,11 @@ showVariable
     ;
 
 explain
-    : EXPLAIN ANALYZE? statement
+    : EXPLAIN (LPAREN explainOption (COMMA explainOption)* RPAREN | (ANALYZE | ANALYSE)? VERBOSE?) statement
+    ;
+
+explainOption
+    : name=label (label | STRING | EXACT_NUMBER)?
     ;
 
 checkpoint

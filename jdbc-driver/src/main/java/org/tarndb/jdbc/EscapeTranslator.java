@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -13,6 +15,9 @@ import org.tarndb.storage.error.TarnException;
  */
 final class EscapeTranslator {
     private static final int END_OF_INPUT = -1;
+    private static final int MAX_NESTING = 200;
+    private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\d_$]*");
+    private static final Pattern DOLLAR_TAG = Pattern.compile("\\$([\\p{L}_][\\p{L}\\d_]*)?\\$");
 
     private static final Map<String, String> NO_ARGUMENT_FUNCTIONS = Map.of(
             "CURDATE", "CURRENT_DATE",
@@ -35,6 +40,7 @@ final class EscapeTranslator {
     private final String sql;
     private final StringBuilder out;
     private int position;
+    private int nesting;
 
     private EscapeTranslator(String sql) {
         this.sql = sql;
@@ -64,7 +70,11 @@ final class EscapeTranslator {
                 return;
             }
             if (c == '{') {
+                if (++nesting > MAX_NESTING) {
+                    throw error(ErrorCode.STATEMENT_TOO_COMPLEX, "JDBC escapes are nested too deeply", position);
+                }
                 translateEscape();
+                nesting--;
             } else {
                 int end = endOfToken(sql, position);
                 out.append(sql, position, end);
@@ -190,24 +200,54 @@ final class EscapeTranslator {
         return arguments;
     }
 
-    /** Returns the index after the quoted text, comment or single character at {@code start}. */
+    /** Returns the index after the quoted text, comment, word or single character at {@code start}. */
     private static int endOfToken(String sql, int start) {
         char c = sql.charAt(start);
         if (c == '\'' || c == '"') {
-            return endOfQuoted(sql, start, c);
+            return endOfQuoted(sql, start, false);
+        }
+        if (sql.regionMatches(true, start, "E'", 0, 2)) {
+            return endOfQuoted(sql, start + 1, true);
         }
         if (sql.startsWith("--", start)) {
             return indexAfter(sql, sql.indexOf('\n', start), 1);
         }
         if (sql.startsWith("/*", start)) {
-            return indexAfter(sql, sql.indexOf("*/", start + 2), 2);
+            return endOfComment(sql, start);
         }
-        return start + 1;
+        Matcher word = (c == '$' ? DOLLAR_TAG : WORD).matcher(sql).region(start, sql.length());
+        if (!word.lookingAt()) {
+            return start + 1;
+        }
+        return c == '$'
+                ? indexAfter(
+                        sql, sql.indexOf(word.group(), word.end()), word.group().length())
+                : word.end();
     }
 
-    /** Treats a doubled quote as two adjacent quoted texts, which is sufficient for skipping them. */
-    private static int endOfQuoted(String sql, int start, char quote) {
-        return indexAfter(sql, sql.indexOf(quote, start + 1), 1);
+    private static int endOfQuoted(String sql, int start, boolean backslashEscapes) {
+        char quote = sql.charAt(start);
+        int next = start + 1;
+        while (next < sql.length()) {
+            char c = sql.charAt(next++);
+            if ((backslashEscapes && c == '\\') || (c == quote && next < sql.length() && sql.charAt(next) == quote)) {
+                next++;
+            } else if (c == quote) {
+                return next;
+            }
+        }
+        return sql.length();
+    }
+
+    private static int endOfComment(String sql, int start) {
+        int depth = 0;
+        int next = start;
+        do {
+            int change = sql.startsWith("/*", next) ? 1 : sql.startsWith("*/", next) ? -1 : 0;
+            depth += change;
+            next += change == 0 ? 1 : 2;
+        } while (depth > 0 && next < sql.length());
+        return next;
     }
 
     private static int indexAfter(String sql, int found, int length) {

@@ -15,6 +15,8 @@ final class ExpectedTokens {
     private static final int MAX_ALTERNATIVES = 5;
 
     private static final IntervalSet VALUE_STARTS = firstTokens(TarnParser.RULE_value);
+    private static final IntervalSet LABELS = firstTokens(TarnParser.RULE_label);
+    private static final IntervalSet BARE_LABELS = firstTokens(TarnParser.RULE_bareLabel);
     private static final IntervalSet STATEMENT_STARTS = firstTokens(TarnParser.RULE_statement);
 
     /** Tokens that can follow any operand. Listing them would not help the user. */
@@ -30,7 +32,22 @@ final class ExpectedTokens {
             TarnLexer.STAR,
             TarnLexer.SLASH,
             TarnLexer.PERCENT,
-            TarnLexer.CONCAT,
+            TarnLexer.CARET,
+            TarnLexer.BAR,
+            TarnLexer.AMPERSAND,
+            TarnLexer.OTHER_OPERATOR,
+            TarnLexer.QUESTION,
+            TarnLexer.OPERATOR,
+            TarnLexer.LBRACKET,
+            TarnLexer.COLLATE,
+            TarnLexer.ESCAPE,
+            TarnLexer.ISNULL,
+            TarnLexer.NOTNULL,
+            TarnLexer.OVERLAPS,
+            TarnLexer.SIMILAR,
+            TarnLexer.STRING,
+            TarnLexer.ARROW,
+            TarnLexer.COLON_EQUAL,
             TarnLexer.DOUBLE_COLON,
             TarnLexer.LPAREN,
             TarnLexer.QUERY_LPAREN,
@@ -80,6 +97,9 @@ final class ExpectedTokens {
         if (VALUE_STARTS.subtract(expected).isNil()) {
             return expected.contains(TarnLexer.RPAREN) ? "an expression or \")\"" : "an expression";
         }
+        if (LABELS.subtract(expected).isNil()) {
+            return "a name";
+        }
         List<String> words = new ArrayList<>();
         IntervalSet rest = collapseNames(expected, words).subtract(ALWAYS_POSSIBLE);
         boolean afterOperand = expected.contains(TarnLexer.PLUS);
@@ -95,7 +115,11 @@ final class ExpectedTokens {
         if (!expected.contains(TarnLexer.IDENTIFIER)) {
             return expected;
         }
-        IntervalSet rest = removeNames(expected);
+        IntervalSet rest =
+                BARE_LABELS.subtract(expected).isNil() ? expected.subtract(BARE_LABELS) : removeNames(expected);
+        if (rest.contains(TarnLexer.OVERLAPS) && !rest.contains(TarnLexer.PLUS)) {
+            rest = rest.subtract(firstTokens(TarnParser.RULE_functionName));
+        }
         if (rest.contains(TarnLexer.AS)) {
             rest.remove(TarnLexer.AS);
         } else {

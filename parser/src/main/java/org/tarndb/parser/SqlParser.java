@@ -1,9 +1,13 @@
 package org.tarndb.parser;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.CommonTokenStream;
+import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.WritableToken;
 import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
@@ -12,16 +16,19 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.build.AstBuilder;
 import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.BoundedTokenStream;
+import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.QueryParentheses;
+import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.Tokenizer;
 
 /** A parser that turns SQL text into a syntax tree. Thread-safe. */
 public final class SqlParser {
 
-    private static final String TOO_DEEP = "statement is nested too deeply";
-    private static final String TOO_DEEP_HINT = "Split the statement, or move subqueries into a WITH clause.";
+    /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
+    private static final int MAX_TOKENS = 1_000_000;
 
     /**
      * Parses one statement, optionally followed by semicolons.
@@ -52,23 +59,21 @@ public final class SqlParser {
     }
 
     private static <T> T parse(String sql, int startRule, Production<T> production) {
-        CommonTokenStream tokens = Tokenizer.tokens(sql);
-        SourceText source = new SourceText(sql, tokens.getTokens());
-        List<Token> visible = tokens.getTokens().stream()
-                .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL)
-                .toList();
+        SourceText source = new SourceText(sql);
+        List<Token> visible = visibleTokens(sql, source);
         SyntaxErrors errors = new SyntaxErrors(source, visible);
         errors.checkTokens();
         QueryParentheses.mark(visible);
         try {
-            return parseTwoStage(tokens, source, production);
+            return parseTwoStage(new BoundedTokenStream(visible), source, production);
         } catch (ParseCancellationException e) {
-            throw errors.explain(startRule);
+            throw errors.explain(
+                    startRule, ((RecognitionException) Objects.requireNonNull(e.getCause())).getOffendingToken());
         } catch (NestingException e) {
-            throw source.error(e.token(), TOO_DEEP, TOO_DEEP_HINT);
+            throw ParseException.tooComplex(source.position(e.token()));
         } catch (StackOverflowError e) {
             // The nesting limit assumes a default-sized stack, but this thread's stack is smaller or nearly full.
-            throw new ParseException(new Position(1, 1, 0), TOO_DEEP, TOO_DEEP_HINT);
+            throw ParseException.tooComplex(new Position(1, 1, 0));
         }
     }
 
@@ -85,5 +90,27 @@ public final class SqlParser {
             parser.getInterpreter().setPredictionMode(PredictionMode.LL);
             return production.parse(source, parser);
         }
+    }
+
+    /** Returns the tokens without comments and whitespace. Any keyword after a dot is an identifier. */
+    private static List<Token> visibleTokens(String sql, SourceText source) {
+        TarnLexer lexer = Tokenizer.lexer(sql);
+        List<Token> tokens = new ArrayList<>();
+        int previous = Token.INVALID_TYPE;
+        while (previous != Token.EOF) {
+            Token token = lexer.nextToken();
+            if (token.getChannel() != Token.DEFAULT_CHANNEL) {
+                continue;
+            }
+            if (tokens.size() == MAX_TOKENS) {
+                throw ParseException.tooComplex(source.position(token));
+            }
+            if (previous == TarnLexer.DOT && Keywords.isKeyword(token.getType())) {
+                ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
+            }
+            tokens.add(token);
+            previous = token.getType();
+        }
+        return tokens;
     }
 }

@@ -58,13 +58,21 @@ final class SyntaxErrors {
     }
 
     /** Locates and describes the error after the grammar has rejected the tokens. */
-    ParseException explain(int startRule) {
+    ParseException explain(int startRule, Token rejected) {
         if (tokens.stream().allMatch(SyntaxErrors::isTerminator)) {
             return source.error(tokens.get(0), "statement is empty", null);
         }
         List<Integer> types = tokens.stream().map(Token::getType).toList();
         ViablePrefix prefix = new ViablePrefix(TarnParser._ATN, startRule, types);
-        Token errorToken = tokens.get(Math.min(prefix.index(), tokens.size() - 1));
+        int index = prefix.isComplete() ? Math.min(prefix.index(), tokens.size() - 1) : rejected.getTokenIndex();
+        Token errorToken = tokens.get(index);
+        String feature = UnsupportedFeatures.find(tokens, index);
+        if (feature != null) {
+            return ParseException.unsupported(source.position(errorToken), feature);
+        }
+        if (!prefix.isComplete()) {
+            return source.error(errorToken, "syntax error " + describeLocation(errorToken), null);
+        }
         SyntaxHints hints = new SyntaxHints(source, tokens, prefix);
         if (hints.isSecondStatement()) {
             return source.error(

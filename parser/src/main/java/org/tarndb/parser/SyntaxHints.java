@@ -16,14 +16,6 @@ import org.tarndb.parser.grammar.TarnLexer;
 /** Heuristics that suggest a fix for a syntax error. */
 final class SyntaxHints {
 
-    private static final Set<Integer> COMPARISONS = Set.of(
-            TarnLexer.EQUAL,
-            TarnLexer.NOT_EQUAL,
-            TarnLexer.LESS,
-            TarnLexer.LESS_OR_EQUAL,
-            TarnLexer.GREATER,
-            TarnLexer.GREATER_OR_EQUAL);
-
     /** Reserved words that users are unlikely to have meant as identifiers. */
     private static final Set<Integer> STRUCTURAL_KEYWORDS = Set.of(
             TarnLexer.SELECT,
@@ -56,12 +48,9 @@ final class SyntaxHints {
 
     static @Nullable String forCharacter(String character) {
         return switch (character) {
-            case "`", "[", "]" -> "Quote identifiers with double quotes.";
+            case "`" -> "Quote identifiers with double quotes.";
             case "\u2018", "\u2019", "\u201c", "\u201d" -> "Use straight quotes instead of typographic quotes.";
-            case "&" -> "Use AND for logical conjunction.";
-            case "|" -> "Use OR for logical disjunction and || for concatenation.";
-            case "!" -> "Use <> for inequality and NOT for negation.";
-            case "$", ":", "@" -> "Use ? as the parameter marker.";
+            case "$" -> "Use ? or $1 as a parameter marker.";
             default -> null;
         };
     }
@@ -77,7 +66,7 @@ final class SyntaxHints {
             hint = parenthesisHint();
         }
         if (hint == null) {
-            hint = operatorHint();
+            hint = parameterHint();
         }
         if (hint == null) {
             hint = extraCommaHint();
@@ -135,15 +124,8 @@ final class SyntaxHints {
         return null;
     }
 
-    private @Nullable String operatorHint() {
-        int type = errorToken().getType();
-        if (type == TarnLexer.EQUAL && previousType() == TarnLexer.EQUAL) {
-            return "Use a single = to test for equality.";
-        }
-        boolean afterOperand = !COMPARISONS.contains(previousType());
-        return COMPARISONS.contains(type) && afterOperand && expected.contains(TarnLexer.AND)
-                ? "Comparisons cannot be chained. Combine them with AND."
-                : null;
+    private @Nullable String parameterHint() {
+        return errorToken().getType() == TarnLexer.COLON ? forCharacter("$") : null;
     }
 
     private @Nullable String extraCommaHint() {

@@ -51,11 +51,15 @@ final class ViablePrefix {
         }
     }
 
+    /** Bounds the time spent on long or highly ambiguous input. */
+    private static final int MAX_STEPS = 1_000_000;
+
     private final ATN atn;
     private final Map<Stack, Stack> stacks = new HashMap<>();
     private Set<Configuration> beforeLast = Set.of();
     private Set<Configuration> last;
     private int index;
+    private int steps;
 
     /**
      * Runs the automaton until it rejects a token.
@@ -66,15 +70,21 @@ final class ViablePrefix {
     ViablePrefix(ATN atn, int startRule, List<Integer> tokenTypes) {
         this.atn = atn;
         this.last = closure(Set.of(new Configuration(atn.ruleToStartState[startRule], null)));
-        while (index < tokenTypes.size()) {
+        while (index < tokenTypes.size() && isComplete()) {
             Set<Configuration> moved = move(last, tokenTypes.get(index));
             if (moved.isEmpty()) {
                 return;
             }
             beforeLast = last;
             last = closure(moved);
+            steps += last.size();
             index++;
         }
+    }
+
+    /** Returns false if the search was abandoned, in which case the prefix may not be the longest. */
+    boolean isComplete() {
+        return steps < MAX_STEPS;
     }
 
     /** Returns the index of the rejected token, or the token count if all were accepted. */

@@ -123,10 +123,10 @@ class KeywordTest {
     void doesNotReserveCommonColumnNames() {
         Set<String> reserved = Keywords.reserved();
         List<String> commonNames = List.of(
-                "value user year month day hour minute second date time timestamp key type name text data first last next row"
+                "value year month day hour minute second date time timestamp key type name text data first last next row"
                         .split(" "));
         List<String> moreNames = List.of(
-                "rows online nowait checkpoint comment role session position language size index status level count start end"
+                "rows online nowait checkpoint comment role session position language size index status level count start set"
                         .split(" "));
         for (List<String> words : List.of(commonNames, moreNames)) {
             for (String word : words) {

@@ -129,7 +129,7 @@ class LimitsTest {
 
     private static void parseDeep(@Nullable Throwable[] thrown) {
         try {
-            PARSER.parseExpression("(".repeat(120) + "1" + ")".repeat(120));
+            PARSER.parseExpression("(".repeat(1_000) + "1" + ")".repeat(1_000));
         } catch (Throwable e) {
             thrown[0] = e;
         }
@@ -139,6 +139,20 @@ class LimitsTest {
     void rejectsOverlongOperatorChain() {
         String sql = String.join(" + ", Collections.nCopies(100_000, "1"));
         ParseException error = assertThrows(ParseException.class, () -> PARSER.parseExpression(sql));
-        assertTrue(error.primaryMessage().startsWith("statement is nested too deeply"), error.getMessage());
+        assertEquals("54001", error.sqlState());
+    }
+
+    @Test
+    void rejectsTooManyTokens() {
+        assertEquals(
+                "54001",
+                assertThrows(ParseException.class, () -> PARSER.parse("SELECT " + "1,".repeat(600_000)))
+                        .sqlState());
+    }
+
+    @Test
+    void boundsErrorAnalysisOfAmbiguousNesting() {
+        String sql = "SELECT 1 GROUP BY ROLLUP (1, (".repeat(40) + "SELECT 1 1";
+        assertThrows(ParseException.class, () -> PARSER.parse(sql));
     }
 }

@@ -14,9 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
-import org.tarndb.parser.ast.expression.UnaryExpression;
-import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.testkit.Trees;
 
 /** Tests the values of parsed literals and the numbering of parameters. */
@@ -37,20 +36,6 @@ class LiteralTest {
         assertEquals(expected, literal(sql, Literal.ExactNumber.class).value());
     }
 
-    @ParameterizedTest
-    @CsvSource({"1e0, 1", "1.5E3, 1500", "25e-2, 0.25", ".5e1, 5", "1e-400, 0"})
-    void parsesExponentAsApproximateNumber(String sql, double expected) {
-        assertEquals(expected, literal(sql, Literal.ApproximateNumber.class).value());
-    }
-
-    @Test
-    void parsesSignAsUnaryOperator() {
-        UnaryExpression minus = assertInstanceOf(UnaryExpression.class, PARSER.parseExpression("-9223372036854775808"));
-        assertEquals(
-                new BigDecimal("9223372036854775808"),
-                assertInstanceOf(Literal.ExactNumber.class, minus.operand()).value());
-    }
-
     @Test
     void unescapesDoubledQuotes() {
         assertEquals("it's", literal("'it''s'", Literal.StringLiteral.class).value());
@@ -68,29 +53,20 @@ class LiteralTest {
         assertEquals(bytes, new Literal.BinaryLiteral(new byte[] {0, -1, 127}, bytes.position()));
     }
 
-    @Test
-    void preservesDateTimeText() {
-        assertEquals(
-                "DateTimeLiteral(TIMESTAMP, false, '2024-02-29 12:00:00')",
-                Trees.format(PARSER.parseExpression("timestamp '2024-02-29 12:00:00'")));
-        assertEquals(
-                "DateTimeLiteral(TIME, true, '12:00')",
-                Trees.format(PARSER.parseExpression("TIME WITH TIME ZONE '12:00'")));
-    }
-
-    @Test
-    void preservesIntervalTextAndQualifier() {
-        Literal.IntervalLiteral interval =
-                literal("INTERVAL -'1 2' DAY(3) TO SECOND(6)", Literal.IntervalLiteral.class);
-        assertEquals("1 2", interval.text());
-        assertEquals(true, interval.negative());
-        assertEquals("IntervalQualifier(DAY, 3, SECOND, 6)", Trees.format(interval.qualifier()));
-        assertEquals(
-                "IntervalQualifier(SECOND, 2, null, 3)",
-                Trees.format(literal("INTERVAL '1' SECOND(2, 3)", Literal.IntervalLiteral.class)
-                        .qualifier()));
-        assertEquals("IntervalLiteral('1 day', false, null)", Trees.format(PARSER.parseExpression("INTERVAL '1 day'")));
-        assertEquals(IntervalField.YEAR, IntervalField.values()[0]);
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            1.5e3                              # 1500E0
+            -0x1_F                             # -31
+            E'a\\'\\x41\\303\\251\\U00000042'  # 'a''AéB'
+            U&'!0061!!' UESCAPE '!'            # 'a!'
+            $x$a$$'$x$                         # 'a$$'''
+            N'a'                               # CAST('a' AS bpchar)
+            TIME WITH TIME ZONE '12:00'        # CAST('12:00' AS timetz)
+            INTERVAL '1 2' DAY TO SECOND(3)    # CAST('1 2' AS INTERVAL DAY TO SECOND(3))
+            j ?? ? AND j?|? AND a<-?           # j ? $1 AND j ?| $2 AND a < -$3
+            """)
+    void normalizesLiteralForms(String sql, String expected) {
+        assertEquals(expected, SqlPrinter.print(PARSER.parseExpression(sql)));
     }
 
     @Test
@@ -108,7 +84,7 @@ class LiteralTest {
 
     @Test
     void rejectsOverlongNumber() {
-        assertThrows(ParseException.class, () -> PARSER.parseExpression("1".repeat(1_001)));
+        assertThrows(ParseException.class, () -> PARSER.parseExpression("1".repeat(200_000)));
     }
 
     private static <T extends Expression> T literal(String sql, Class<T> kind) {

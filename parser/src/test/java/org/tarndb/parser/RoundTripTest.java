@@ -72,6 +72,6 @@ class RoundTripTest {
 
     @Test
     void printsStandaloneExpression() {
-        assertEquals("a + ? * 2", SqlPrinter.print(PARSER.parseExpression("a + ? * 2")));
+        assertEquals("a + $1 * 2", SqlPrinter.print(PARSER.parseExpression("a + ? * 2")));
     }
 }

@@ -1,7 +1,7 @@
 /*
- * The grammar of Tarn's SQL dialect. Most rules are in the files under imports/. Binary operators use one looping rule
- * per precedence level instead of left recursion. A chain of thousands of operands therefore produces a flat child
- * list, and most decisions need one token of lookahead.
+ * The grammar of Tarn's SQL dialect. Most rules are in the files under imports/. Operators use loops instead of left
+ * recursion. A chain of thousands of operands therefore produces a flat child list, and most decisions need one token
+ * of lookahead.
  */
 parser grammar TarnParser;
 

@@ -27,7 +27,7 @@ public final class AstBuilder {
     private AstBuilder(SourceText source) {
         this.source = source;
         this.names = new NameBuilder(source);
-        this.types = new TypeBuilder(source);
+        this.types = new TypeBuilder(source, names);
         this.literals = new LiteralBuilder(source, types);
         this.expressions = new ExpressionBuilder(this);
         this.primaries = new PrimaryBuilder(this);
@@ -43,8 +43,8 @@ public final class AstBuilder {
     /**
      * Builds a statement.
      *
-     * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as an unknown
-     *     type
+     * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as a misplaced
+     *     DEFAULT
      */
     public static Statement statement(SourceText source, TarnParser.StatementContext context) {
         return new AstBuilder(source).statements.build(context);

@@ -2,18 +2,23 @@ package org.tarndb.parser.build;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.Extract;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.FunctionCall.NullTreatment;
 import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.expression.Trim;
-import org.tarndb.parser.ast.expression.Trim.TrimSide;
+import org.tarndb.parser.ast.expression.NamedArgument;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.Window.WindowName;
 import org.tarndb.parser.ast.expression.Window.WindowSpecification;
@@ -21,6 +26,8 @@ import org.tarndb.parser.ast.expression.WindowFrame;
 import org.tarndb.parser.ast.expression.WindowFrame.FrameBound;
 import org.tarndb.parser.ast.query.Select.NamedWindow;
 import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnParser.ArgumentContext;
 import org.tarndb.parser.grammar.TarnParser.CallArgumentsContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.ExtractContext;
@@ -71,7 +78,42 @@ final class CallBuilder {
             return List.of(builders.primaries.visitSubquery(context.subquery()));
         }
         CallArgumentsContext arguments = context.callArguments();
-        return arguments == null ? List.of() : builders.expressions.list(arguments.expressionList());
+        if (arguments == null) {
+            return List.of();
+        }
+        List<Expression> values = arguments(arguments.argument());
+        if (values.size() == 2
+                && values.get(1) instanceof ColumnReference form
+                && context.functionName().getText().equalsIgnoreCase("normalize")) {
+            values.set(1, normalForm(form.name().last()));
+        }
+        return values;
+    }
+
+    List<Expression> arguments(List<ArgumentContext> contexts) {
+        List<Expression> arguments = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        for (ArgumentContext context : contexts) {
+            Expression value = expression(context.expression());
+            Identifier name = builders.names.optional(context.identifier());
+            if (name == null && !names.isEmpty()) {
+                throw builders.source.error(context, "positional argument cannot follow named argument", null);
+            }
+            if (name != null && !names.add(name.text())) {
+                throw builders.source.error(context, "argument name \"" + name + "\" used more than once", null);
+            }
+            arguments.add(name == null ? value : new NamedArgument(name, value, name.position()));
+        }
+        return arguments;
+    }
+
+    /** Converts the name of a Unicode normalization form to a string argument. */
+    static Expression normalForm(Identifier form) {
+        if (!form.text().matches("nfk?[cd]")) {
+            throw new ParseException(
+                    form.position(), "invalid normalization form " + form, "Use NFC, NFD, NFKC or NFKD.");
+        }
+        return new Literal.StringLiteral(form.text().toUpperCase(Locale.ROOT), form.position());
     }
 
     private static NullTreatment nullTreatment(FunctionCallContext context) {
@@ -85,22 +127,27 @@ final class CallBuilder {
         String field = context.STRING() == null
                 ? builders.names.identifier(context.identifier()).text()
                 : LiteralBuilder.unquote(context.STRING());
-        return new Extract(
-                field.toUpperCase(Locale.ROOT), expression(context.expression()), builders.source.position(context));
+        Position position = builders.source.position(context);
+        return call(
+                "extract",
+                position,
+                new Literal.StringLiteral(field.toLowerCase(Locale.ROOT), position),
+                expression(context.expression()));
     }
 
     Expression position(PositionContext context) {
-        Expression haystack = context.haystack == null
-                ? expression(context.expression())
-                : builders.expressions.value(context.haystack);
-        return call(context, List.of(builders.expressions.value(context.needle), haystack));
+        return call(
+                context,
+                List.of(builders.expressions.value(context.haystack), builders.expressions.value(context.needle)));
     }
 
     Expression substring(SubstringContext context) {
         List<Expression> arguments = new ArrayList<>();
         arguments.add(expression(context.text));
         SubstringRangeContext range = context.substringRange();
-        if (range != null && range.start == null && range.length == null) {
+        if (range != null && range.SIMILAR() != null) {
+            range.value().forEach(value -> arguments.add(builders.expressions.value(value)));
+        } else if (range != null && range.start == null && range.length == null) {
             arguments.addAll(builders.expressions.list(range.expression()));
         } else if (range != null) {
             arguments.add(range.start == null ? defaultStart(range) : expression(range.start));
@@ -111,7 +158,7 @@ final class CallBuilder {
 
     /** Returns the literal 1, the implicit start of {@code SUBSTRING(s FOR n)}. */
     private Expression defaultStart(ParserRuleContext context) {
-        return new Literal.ExactNumber(BigDecimal.ONE, builders.source.position(context));
+        return new Literal.ExactNumber(BigDecimal.ONE, true, builders.source.position(context));
     }
 
     Expression overlay(OverlayContext context) {
@@ -130,17 +177,21 @@ final class CallBuilder {
 
     Expression trim(TrimContext context) {
         TrimOperandsContext operands = context.trimOperands();
-        return new Trim(
-                side(operands.trimSide()),
-                builders.expressions.optional(operands.characters),
-                expression(operands.source),
-                builders.source.position(context));
+        TrimSideContext side = operands.trimSide();
+        String name = side == null || side.BOTH() != null ? "btrim" : side.LEADING() != null ? "ltrim" : "rtrim";
+        return call(
+                name,
+                builders.source.position(context),
+                builders.expressions.optional(operands.source),
+                builders.expressions.optional(operands.first),
+                builders.expressions.optional(operands.last));
     }
 
-    private static TrimSide side(@Nullable TrimSideContext context) {
-        return context == null
-                ? TrimSide.BOTH
-                : TrimSide.valueOf(context.getText().toUpperCase(Locale.ROOT));
+    /** Builds the call that keyword syntax stands for. Null arguments are omitted. */
+    static Expression call(String name, Position position, @Nullable Expression... arguments) {
+        return FunctionCall.of(
+                new Identifier(name, false, position),
+                Arrays.stream(arguments).filter(Objects::nonNull).toList());
     }
 
     /** Builds an ordinary call named after the first token. */

@@ -1,20 +1,28 @@
 package org.tarndb.parser.build;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.HexFormat;
+import java.util.Locale;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser.LiteralContext;
+import org.tarndb.parser.grammar.TarnParser.TypedLiteralContext;
 
 /** Builder for literals. */
 final class LiteralBuilder {
 
-    /** The maximum length of a numeric literal. It exceeds any DECIMAL precision but keeps conversion cheap. */
-    private static final int MAX_DIGITS = 1_000;
+    /** The limits of PostgreSQL's NUMERIC type. */
+    private static final int MAX_INTEGER_DIGITS = 131_072;
+
+    private static final int MAX_SCALE = 16_383;
 
     private final SourceText source;
     private final TypeBuilder types;
@@ -24,39 +32,52 @@ final class LiteralBuilder {
         this.types = types;
     }
 
-    Literal literal(LiteralContext context) {
+    Expression literal(LiteralContext context) {
         Position position = source.position(context);
         Token first = context.getStart();
         return switch (first.getType()) {
             case TarnLexer.NULL_ -> new Literal.NullLiteral(position);
             case TarnLexer.TRUE_ -> new Literal.BooleanLiteral(true, position);
             case TarnLexer.FALSE_ -> new Literal.BooleanLiteral(false, position);
-            case TarnLexer.EXACT_NUMBER -> new Literal.ExactNumber(exactNumber(first), position);
-            case TarnLexer.APPROXIMATE_NUMBER -> approximateNumber(first);
+            case TarnLexer.EXACT_NUMBER -> number(first.getText(), position);
             case TarnLexer.STRING -> new Literal.StringLiteral(unquote(first), position);
             case TarnLexer.HEX_STRING -> new Literal.BinaryLiteral(bytes(first), position);
-            case TarnLexer.DATE -> dateTime(DateTimeKind.DATE, context);
-            case TarnLexer.TIME -> dateTime(DateTimeKind.TIME, context);
-            case TarnLexer.TIMESTAMP -> dateTime(DateTimeKind.TIMESTAMP, context);
-            case TarnLexer.INTERVAL -> interval(context);
+            case TarnLexer.NATIONAL_STRING ->
+                new Cast(
+                        new Literal.StringLiteral(unquote(first), position), TypeName.of("bpchar", position), position);
+            case TarnLexer.BIT_STRING -> throw source.unsupported(context, "type bit");
             default -> throw new IllegalStateException("unexpected literal token: " + first);
         };
     }
 
-    private BigDecimal exactNumber(Token token) {
-        String text = token.getText();
-        if (text.length() > MAX_DIGITS) {
-            throw source.error(token, "numeric literal has more than " + MAX_DIGITS + " digits", null);
-        }
-        return new BigDecimal(text);
+    /** Builds {@code type 'text'} as a cast. */
+    Expression typed(TypedLiteralContext context) {
+        Token text = context.STRING().getSymbol();
+        return new Cast(
+                new Literal.StringLiteral(unquote(text), source.position(text)),
+                types.type(context),
+                source.position(context));
     }
 
-    private Literal approximateNumber(Token token) {
-        double value = Double.parseDouble(token.getText());
-        if (Double.isInfinite(value)) {
-            throw source.error(token, "\"" + token.getText() + "\" is out of range for type DOUBLE PRECISION", null);
+    private static Literal number(String token, Position position) {
+        String text = token.replace("_", "").toLowerCase(Locale.ROOT);
+        int radix = text.startsWith("0x") ? 16 : text.startsWith("0o") ? 8 : text.startsWith("0b") ? 2 : 10;
+        int exponent = radix == 10 ? text.indexOf('e') : -1;
+        if (text.length() > MAX_INTEGER_DIGITS + MAX_SCALE + 1
+                || (exponent >= 0 && Math.abs(Double.parseDouble(text.substring(exponent + 1))) > MAX_INTEGER_DIGITS)) {
+            throw overflow(position);
         }
-        return new Literal.ApproximateNumber(value, source.position(token));
+        BigDecimal value =
+                radix == 10 ? new BigDecimal(text) : new BigDecimal(new BigInteger(text.substring(2), radix));
+        if (value.scale() > MAX_SCALE || value.precision() - value.scale() > MAX_INTEGER_DIGITS) {
+            throw overflow(position);
+        }
+        return new Literal.ExactNumber(
+                value.setScale(Math.max(0, value.scale())), exponent < 0 && !text.contains("."), position);
+    }
+
+    private static ParseException overflow(Position position) {
+        return ParseException.of("22003", position, "value overflows numeric format");
     }
 
     private byte[] bytes(Token token) {
@@ -70,25 +91,11 @@ final class LiteralBuilder {
         }
     }
 
-    private Literal dateTime(DateTimeKind kind, LiteralContext context) {
-        boolean zone = context.timeZone() != null && context.timeZone().WITH() != null;
-        return new Literal.DateTimeLiteral(kind, zone, unquote(context.STRING()), source.position(context));
-    }
-
-    private Literal interval(LiteralContext context) {
-        return new Literal.IntervalLiteral(
-                unquote(context.STRING()),
-                context.MINUS() != null,
-                context.intervalQualifier() == null ? null : types.qualifier(context.intervalQualifier()),
-                source.position(context));
-    }
-
     static String unquote(TerminalNode node) {
         return unquote(node.getSymbol());
     }
 
     static String unquote(Token token) {
-        String text = token.getText();
-        return text.substring(1, text.length() - 1).replace("''", "'");
+        return QuotedText.decode(token);
     }
 }

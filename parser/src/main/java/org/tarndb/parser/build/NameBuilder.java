@@ -6,11 +6,13 @@ import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser.FunctionNameContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierListContext;
 import org.tarndb.parser.grammar.TarnParser.QualifiedNameContext;
+import org.tarndb.parser.grammar.Tokenizer;
 
 /** Builder for identifiers. Unquoted identifiers fold to lower case, as in PostgreSQL. */
 final class NameBuilder {
@@ -31,7 +33,7 @@ final class NameBuilder {
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
             return new Identifier(text.toLowerCase(Locale.ROOT), false, source.position(token));
         }
-        String unquoted = text.substring(1, text.length() - 1).replace("\"\"", "\"");
+        String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {
             throw source.error(token, "zero-length delimited identifier", "Use single quotes for an empty string.");
         }
@@ -60,9 +62,21 @@ final class NameBuilder {
         return contexts.stream().map(this::qualified).toList();
     }
 
+    /** Builds the name of a function or type. */
     QualifiedName function(FunctionNameContext context) {
         return context.identifier().isEmpty()
                 ? QualifiedName.of(identifier(context.getStart()))
-                : new QualifiedName(identifiers(context.identifier()), source.position(context));
+                : withoutCatalogSchema(new QualifiedName(identifiers(context.identifier()), source.position(context)));
+    }
+
+    /** Removes {@code pg_catalog}, which holds all built-in objects. A keyword then needs quotes to stay a name. */
+    static QualifiedName withoutCatalogSchema(QualifiedName name) {
+        if (name.parts().size() != 2 || !name.parts().get(0).text().equals("pg_catalog")) {
+            return name;
+        }
+        Identifier last = name.last();
+        boolean keyword =
+                Keywords.isKeyword(Tokenizer.lexer(last.text()).nextToken().getType());
+        return QualifiedName.of(new Identifier(last.text(), last.quoted() || keyword, name.position()));
     }
 }

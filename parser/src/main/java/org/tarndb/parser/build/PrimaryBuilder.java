@@ -3,19 +3,28 @@ package org.tarndb.parser.build;
 import java.util.List;
 import java.util.Locale;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
+import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.CaseExpression.WhenClause;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.NextValue;
-import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParser.FieldSelectionContext;
+import org.tarndb.parser.grammar.TarnParser.PrimaryContext;
+import org.tarndb.parser.grammar.TarnParser.SubscriptContext;
 import org.tarndb.parser.grammar.TarnParser.WhenClauseContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
@@ -24,15 +33,45 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     private final AstBuilder builders;
     private final SourceText source;
+    private final ParameterBuilder parameters;
 
     PrimaryBuilder(AstBuilder builders) {
         this.builders = builders;
         this.source = builders.source;
+        this.parameters = new ParameterBuilder(source);
     }
 
     @Override
     public Expression visitPrimary(TarnParser.PrimaryContext context) {
-        return context.getChild(0).accept(this);
+        Expression result = context.getChild(0).accept(this);
+        if (context.getChildCount() > OperatorChain.MAX_UNARY_OPERATORS) {
+            throw ParseException.tooComplex(result.position());
+        }
+        for (int i = 1; i < context.getChildCount(); i++) {
+            result = context.getChild(i) instanceof FieldSelectionContext field
+                    ? new FieldSelection(result, builders.names.identifier(field.identifier()), result.position())
+                    : subscript(result, (SubscriptContext) context.getChild(i), context);
+        }
+        return result;
+    }
+
+    private Expression subscript(Expression operand, SubscriptContext context, PrimaryContext primary) {
+        if (context.COLON() == null) {
+            return new Subscript(operand, builders.expressions.expression(context.lower), operand.position());
+        }
+        if (primary.subscript().size() > 1) {
+            throw source.unsupported(context, "a multidimensional array slice");
+        }
+        return new Slice(
+                operand,
+                builders.expressions.optional(context.lower),
+                builders.expressions.optional(context.upper),
+                operand.position());
+    }
+
+    @Override
+    public Expression visitTypedLiteral(TarnParser.TypedLiteralContext context) {
+        return builders.literals.typed(context);
     }
 
     @Override
@@ -42,13 +81,14 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitParameter(TarnParser.ParameterContext context) {
-        return new Parameter(source.parameterIndex(context.getStart()), source.position(context));
+        return parameters.parameter(context);
     }
 
     @Override
     public Expression visitSpecialValue(TarnParser.SpecialValueContext context) {
-        SpecialValue.Kind kind =
-                SpecialValue.Kind.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT));
+        SpecialValue.Kind kind = context.USER() != null
+                ? SpecialValue.Kind.CURRENT_USER
+                : SpecialValue.Kind.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT));
         Integer precision = context.EXACT_NUMBER() == null ? null : builders.types.integer(context.EXACT_NUMBER());
         return new SpecialValue(kind, precision, source.position(context));
     }
@@ -58,7 +98,7 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
         List<WhenClause> branches =
                 context.whenClause().stream().map(this::branch).toList();
         return new CaseExpression(
-                builders.expressions.optional(context.operand),
+                builders.expressions.optional(context.subject),
                 branches,
                 builders.expressions.optional(context.otherwise),
                 source.position(context));
@@ -105,18 +145,25 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitArrayConstructor(TarnParser.ArrayConstructorContext context) {
-        return new ArrayConstructor(builders.expressions.list(context.expressionList()), source.position(context));
+        return context.subquery() != null
+                ? new ArraySubquery(builders.queries.subquery(context.subquery()), source.position(context))
+                : new ArrayConstructor(builders.expressions.list(context.expressionList()), source.position(context));
     }
 
     @Override
     public Expression visitNextValue(TarnParser.NextValueContext context) {
-        return new NextValue(builders.names.qualified(context.qualifiedName()), source.position(context));
+        Position position = source.position(context);
+        return CallBuilder.call(
+                "nextval",
+                position,
+                new Literal.StringLiteral(context.qualifiedName().getText(), position));
     }
 
     @Override
     public Expression visitColumnReference(TarnParser.ColumnReferenceContext context) {
         Position position = source.position(context);
-        return new ColumnReference(builders.names.qualified(context.qualifiedName()), position);
+        QualifiedName name = builders.names.qualified(context.qualifiedName());
+        return context.STAR() == null ? new ColumnReference(name, position) : new WholeRow(name, position);
     }
 
     @Override

@@ -6,14 +6,16 @@ import java.util.Locale;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.query.ExplicitTable;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
@@ -28,6 +30,7 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
+import org.tarndb.parser.grammar.TarnParser.DistinctOnContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.FetchContext;
 import org.tarndb.parser.grammar.TarnParser.GroupByContext;
@@ -100,6 +103,7 @@ final class QueryBuilder {
         return new CommonTable(
                 builders.names.identifier(context.identifier()),
                 builders.names.list(context.identifierList()),
+                context.MATERIALIZED() == null ? null : context.NOT() == null,
                 subquery(context.subquery()),
                 builders.source.position(context));
     }
@@ -149,8 +153,11 @@ final class QueryBuilder {
         }
         return context.subquery() != null
                 ? subquery(context.subquery())
-                : new ExplicitTable(
-                        builders.names.qualified(context.qualifiedName()), builders.source.position(context));
+                : Select.allFrom(new NamedTable(
+                        builders.names.qualified(context.qualifiedName()),
+                        null,
+                        null,
+                        builders.source.position(context)));
     }
 
     private Query values(ValuesContext context, boolean defaultAllowed) {
@@ -192,7 +199,7 @@ final class QueryBuilder {
         }
         return new SortItem(
                 builders.expressions.expression(context.expression()),
-                context.DESC() != null,
+                context.DESC() != null || context.GREATER() != null,
                 nulls,
                 builders.source.position(context));
     }
@@ -212,7 +219,7 @@ final class QueryBuilder {
     }
 
     private Expression defaultFetchCount(ParserRuleContext context) {
-        return new Literal.ExactNumber(BigDecimal.ONE, builders.source.position(context));
+        return new Literal.ExactNumber(BigDecimal.ONE, true, builders.source.position(context));
     }
 
     private LockClause lock(LockClauseContext context) {
@@ -238,6 +245,7 @@ final class QueryBuilder {
     private Select select(SelectContext context) {
         return new Select(
                 isDistinct(context.setQuantifier()),
+                distinctOn(context.distinctOn()),
                 selectItems(context.selectItem()),
                 builders.tables.tables(context.tableReference()),
                 builders.expressions.optional(context.where),
@@ -246,6 +254,15 @@ final class QueryBuilder {
                 context.namedWindow().stream().map(builders.calls::namedWindow).toList(),
                 builders.expressions.optional(context.qualify),
                 builders.source.position(context));
+    }
+
+    private List<Expression> distinctOn(@Nullable DistinctOnContext context) {
+        if (context == null) {
+            return List.of();
+        }
+        return context.subquery() == null
+                ? builders.expressions.list(context.expressionList())
+                : List.of(builders.primaries.visitSubquery(context.subquery()));
     }
 
     private static boolean isDistinct(@Nullable SetQuantifierContext context) {
@@ -259,14 +276,13 @@ final class QueryBuilder {
     private SelectItem selectItem(SelectItemContext context) {
         Position position = builders.source.position(context);
         if (context.STAR() != null) {
-            return new SelectItem.AllColumns(
-                    context.qualifiedName() == null ? null : builders.names.qualified(context.qualifiedName()),
-                    position);
+            return new SelectItem.AllColumns(null, position);
         }
-        return new SelectItem.SelectExpression(
-                builders.expressions.expression(context.expression()),
-                builders.names.optional(context.identifier()),
-                position);
+        Expression expression = builders.expressions.expression(context.expression());
+        Identifier alias = context.getChildCount() == 1 ? null : builders.names.identifier(context.getStop());
+        return expression instanceof WholeRow row
+                ? new SelectItem.AllColumns(row.table(), position)
+                : new SelectItem.SelectExpression(expression, alias, position);
     }
 
     private @Nullable GroupBy groupBy(@Nullable GroupByContext context) {

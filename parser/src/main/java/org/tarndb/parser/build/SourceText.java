@@ -1,42 +1,35 @@
 package org.tarndb.parser.build;
 
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.grammar.TarnLexer;
 
-/** The text being parsed. It maps tokens to positions and parameter indexes. */
+/** The text being parsed. It maps tokens to positions . */
 public final class SourceText {
 
-    private final String text;
-    private final boolean hasSurrogates;
-    private final Map<Integer, Integer> parameterByToken = new HashMap<>();
+    /** The code point indexes of the characters that take two chars. ANTLR counts offsets in code points. */
+    private final int[] supplementary;
 
-    /**
-     * Indexes the parameter markers.
-     *
-     * @param tokens all tokens of {@code text}; ANTLR counts their offsets in code points
-     */
-    public SourceText(String text, List<Token> tokens) {
-        this.text = text;
-        this.hasSurrogates = text.chars().anyMatch(c -> Character.isSurrogate((char) c));
-        for (Token token : tokens) {
-            if (token.getType() == TarnLexer.QUESTION) {
-                parameterByToken.put(token.getTokenIndex(), parameterByToken.size());
+    public SourceText(String text) {
+        IntStream.Builder indexes = IntStream.builder();
+        for (int offset = 0, index = 0; offset < text.length(); offset++, index++) {
+            if (Character.isSupplementaryCodePoint(text.codePointAt(offset))) {
+                indexes.add(index);
+                offset++;
             }
         }
+        this.supplementary = indexes.build().toArray();
     }
 
     /** Returns the position of a token's first character. */
     public Position position(Token token) {
         int codePoints = Math.max(0, token.getStartIndex());
-        int offset = hasSurrogates ? text.offsetByCodePoints(0, codePoints) : codePoints;
+        int found = Arrays.binarySearch(supplementary, codePoints);
+        int offset = codePoints + (found < 0 ? -found - 1 : found);
         return new Position(token.getLine(), token.getCharPositionInLine() + 1, offset);
     }
 
@@ -44,9 +37,8 @@ public final class SourceText {
         return position(context.getStart());
     }
 
-    /** Returns the zero-based index of a parameter marker in textual order. */
-    int parameterIndex(Token marker) {
-        return Objects.requireNonNull(parameterByToken.get(marker.getTokenIndex()));
+    ParseException unsupported(ParserRuleContext context, String feature) {
+        return ParseException.unsupported(position(context), feature);
     }
 
     ParseException error(ParserRuleContext context, String message, @Nullable String hint) {

@@ -29,7 +29,6 @@ import org.tarndb.parser.ast.statement.DropSchema;
 import org.tarndb.parser.ast.statement.DropTable;
 import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
-import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
@@ -329,7 +328,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitExplain(TarnParser.ExplainContext context) {
-        return new Explain(context.ANALYZE() != null, build(context.statement()), source.position(context));
+        return new ExplainBuilder(builders).explain(context);
     }
 
     @Override

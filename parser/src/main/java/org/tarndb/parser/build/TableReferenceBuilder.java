@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.NamedTable.AsOf;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
@@ -71,23 +72,22 @@ final class TableReferenceBuilder {
         if (context.subquery() != null) {
             return new DerivedTable(lateral, builders.queries.subquery(context.subquery()), alias, position);
         }
-        return context.tableReference() != null
-                ? table(context.tableReference())
-                : new NamedTable(
-                        builders.names.qualified(context.qualifiedName()),
-                        timePoint(context.timePoint()),
-                        alias,
-                        position);
+        if (context.tableReference() != null) {
+            TableReference joined = table(context.tableReference());
+            return alias == null ? joined : new DerivedTable(false, Select.allFrom(joined), alias, position);
+        }
+        return new NamedTable(
+                builders.names.qualified(context.qualifiedName()), timePoint(context.timePoint()), alias, position);
     }
 
     private TableReference call(
             TableCallContext context, boolean lateral, @Nullable TableAlias alias, Position position) {
         List<Expression> arguments = context.subquery() == null
-                ? builders.expressions.list(context.expressionList())
+                ? builders.calls.arguments(context.argument())
                 : List.of(builders.primaries.visitSubquery(context.subquery()));
         return new TableFunction(
                 lateral,
-                builders.names.qualified(context.qualifiedName()),
+                builders.names.function(context.functionName()),
                 arguments,
                 context.ORDINALITY() != null,
                 alias,

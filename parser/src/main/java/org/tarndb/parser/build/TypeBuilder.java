@@ -1,184 +1,87 @@
 package org.tarndb.parser.build;
 
+import java.util.ArrayList;
+import org.tarndb.parser.grammar.TarnParser.CollationContext;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.grammar.TarnParser.IntervalFieldContext;
+import org.tarndb.parser.ast.type.IntervalQualifier;
+import org.tarndb.parser.grammar.TarnParser.IntervalQualifierContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import org.antlr.v4.runtime.Token;
-import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.type.IntervalQualifier;
-import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
-import org.tarndb.parser.ast.type.TypeName;
-import org.tarndb.parser.ast.type.TypeName.Kind;
-import org.tarndb.parser.error.Suggestions;
-import org.tarndb.parser.grammar.TarnParser.IntervalFieldContext;
-import org.tarndb.parser.grammar.TarnParser.IntervalQualifierContext;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import java.util.Set;
+import org.tarndb.parser.grammar.TarnParser.SimpleTypeContext;
+import org.tarndb.parser.grammar.TarnLexer;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.tarndb.parser.grammar.TarnParser.TypeArgumentsContext;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.grammar.TarnParser.TypeNameContext;
+import org.tarndb.parser.grammar.TarnParser.TypedLiteralContext;
+import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 
-/** Builder for type names. It resolves synonyms and checks the number of type arguments. */
+/** Builder for type names. Like PostgreSQL's parser, it replaces the standard spellings with internal names. */
 final class TypeBuilder {
+/** The mantissa widths in bits, which decide the meaning of {@code FLOAT(p)}. */
+private static final int REAL_PRECISION = 24;
 
-    /** The mantissa width of REAL in bits. {@code FLOAT(p)} is REAL up to this precision and DOUBLE above it. */
-    private static final int REAL_PRECISION = 24;
+private static final int DOUBLE_PRECISION = 53;
 
-    private static final Map<String, Kind> KINDS = Map.ofEntries(
-            Map.entry("BOOLEAN", Kind.BOOLEAN),
-            Map.entry("BOOL", Kind.BOOLEAN),
-            Map.entry("TINYINT", Kind.TINYINT),
-            Map.entry("SMALLINT", Kind.SMALLINT),
-            Map.entry("INTEGER", Kind.INTEGER),
-            Map.entry("INT", Kind.INTEGER),
-            Map.entry("BIGINT", Kind.BIGINT),
-            Map.entry("REAL", Kind.REAL),
-            Map.entry("FLOAT", Kind.DOUBLE),
-            Map.entry("DOUBLE", Kind.DOUBLE),
-            Map.entry("DOUBLE PRECISION", Kind.DOUBLE),
-            Map.entry("DECIMAL", Kind.DECIMAL),
-            Map.entry("DEC", Kind.DECIMAL),
-            Map.entry("NUMERIC", Kind.DECIMAL),
-            Map.entry("CHAR", Kind.CHAR),
-            Map.entry("CHARACTER", Kind.CHAR),
-            Map.entry("CHAR VARYING", Kind.VARCHAR),
-            Map.entry("CHARACTER VARYING", Kind.VARCHAR),
-            Map.entry("VARCHAR", Kind.VARCHAR),
-            Map.entry("TEXT", Kind.VARCHAR),
-            Map.entry("STRING", Kind.VARCHAR),
-            Map.entry("CLOB", Kind.VARCHAR),
-            Map.entry("CHAR LARGE OBJECT", Kind.VARCHAR),
-            Map.entry("CHARACTER LARGE OBJECT", Kind.VARCHAR),
-            Map.entry("BINARY", Kind.BINARY),
-            Map.entry("BINARY VARYING", Kind.VARBINARY),
-            Map.entry("VARBINARY", Kind.VARBINARY),
-            Map.entry("BLOB", Kind.VARBINARY),
-            Map.entry("BINARY LARGE OBJECT", Kind.VARBINARY),
-            Map.entry("DATE", Kind.DATE),
-            Map.entry("TIME", Kind.TIME),
-            Map.entry("TIMESTAMP", Kind.TIMESTAMP),
-            Map.entry("INTERVAL", Kind.INTERVAL),
-            Map.entry("UUID", Kind.UUID));
+private static final Map<String, String> INTERNAL_NAMES = Map.of("boolean", "bool", "smallint", "int2", "int", "int4", "integer", "int4", "bigint", "int8", "real", "float4", "float", "float8", "dec", "numeric", "decimal", "numeric");
 
-    private final SourceText source;
+/** The collations that sort by code point, as Tarn does. */
+private static final Set<String> COLLATIONS = Set.of("default", "C", "POSIX", "ucs_basic", "pg_c_utf8");
 
-    TypeBuilder(SourceText source) {
-        this.source = source;
-    }
+private final SourceText source;
+private final NameBuilder names;
 
-    /** Suggests the equivalent of another dialect's type, or else a similarly spelled type. */
-    private static @Nullable String unknownTypeHint(String name) {
-        return switch (name) {
-            case "INT2" -> "Use SMALLINT.";
-            case "INT8" -> "Use BIGINT.";
-            case "FLOAT4" -> "Use REAL.";
-            case "BYTEA" -> "Use VARBINARY.";
-            case "DATETIME" -> "Use TIMESTAMP.";
-            case "TIMESTAMPTZ" -> "Use TIMESTAMP WITH TIME ZONE.";
-            case "SMALLSERIAL", "SERIAL", "BIGSERIAL" ->
-                "Sequences are not supported. To generate keys, use UUID DEFAULT gen_random_uuid().";
-            default -> Suggestions.didYouMean(name, KINDS.keySet());
-        };
-    }
+TypeBuilder(SourceText source, NameBuilder names) { this.source = source; this.names = names; }
 
-    TypeName type(TypeNameContext context) {
-        String name = name(context);
-        Kind kind = KINDS.get(name);
-        if (kind == null) {
-            throw source.error(
-                    context, "type \"" + name.toLowerCase(Locale.ROOT) + "\" does not exist", unknownTypeHint(name));
-        }
-        Integer precision = precision(context);
-        Integer scale = argument(context.typeArguments(), 1);
-        checkArguments(context, kind, name, precision, scale);
-        if (name.equals("FLOAT")) {
-            kind = precision != null && precision <= REAL_PRECISION ? Kind.REAL : Kind.DOUBLE;
-            precision = null;
-        }
-        boolean zone = context.timeZone() != null && context.timeZone().WITH() != null;
-        IntervalQualifier qualifier =
-                context.intervalQualifier() == null ? null : qualifier(context.intervalQualifier());
-        return new TypeName(kind, precision, scale, zone, qualifier, source.position(context));
-    }
+TypeName type(TypeNameContext context) {
+TypeName type = context.INTERVAL() == null ? simple(context.simpleType(), true) : interval(context.intervalQualifier(), context.typeArguments(), source.position(context));
+boolean array = context.ARRAY() != null || !context.LBRACKET().isEmpty();
+return new TypeName(type.name(), type.modifiers(), type.interval(), array, type.position()); }
 
-    IntervalQualifier qualifier(IntervalQualifierContext context) {
-        List<TerminalNode> leading = context.EXACT_NUMBER();
-        Integer precision = null;
-        Integer fraction = context.fraction == null ? null : integer(context.fraction);
-        for (TerminalNode node : leading) {
-            if (node.getSymbol() == context.fraction) {
-                continue;
-            }
-            if (precision == null) {
-                precision = integer(node);
-            } else {
-                fraction = integer(node);
-            }
-        }
-        IntervalField end = context.end == null ? null : field(context.end);
-        return new IntervalQualifier(field(context.start), precision, end, fraction, source.position(context));
-    }
+TypeName type(TypedLiteralContext context) { return context.INTERVAL() == null ? simple(context.simpleType(), false) : interval(context.intervalQualifier(), context.typeArguments(), source.position(context)); }
 
-    int integer(TerminalNode node) {
-        return integer(node.getSymbol());
-    }
+/** Builds a type other than an interval. If {@code defaultLength} is true, CHAR means CHAR(1). */
+private TypeName simple(SimpleTypeContext context, boolean defaultLength) { Position position = source.position(context); List<Integer> modifiers = modifiers(context.typeArguments());
+if (context.functionName() == null) { String name = keywordName(context); boolean single = defaultLength && name.equals("bpchar") && modifiers.isEmpty(); return builtin(name, single ? List.of(1) : modifiers, null, position); }
+QualifiedName name = names.function(context.functionName());
+String internal = name.last().quoted() ? null : INTERNAL_NAMES.get(name.toString());
+if (internal == null) { return new TypeName(name, modifiers, null, false, position); }
+return internal.equals("float8") && modifiers.size() == 1 ? floatType(modifiers.get(0), position) : builtin(internal, modifiers, null, position); }
 
-    private int integer(Token token) {
-        try {
-            return Integer.parseInt(token.getText());
-        } catch (NumberFormatException e) {
-            throw source.error(token, "value \"" + token.getText() + "\" is out of range for type INTEGER", null);
-        }
-    }
+private static String keywordName(SimpleTypeContext context) { boolean zone = context.timeZone() != null && context.timeZone().WITH() != null; boolean varying = context.VARYING() != null; boolean large = context.LARGE() != null;
+return switch (context.getStart().getType()) { case TarnLexer.TIME -> zone ? "timetz" : "time"; case TarnLexer.TIMESTAMP -> zone ? "timestamptz" : "timestamp"; case TarnLexer.DOUBLE -> "float8"; case TarnLexer.BIT -> varying ? "varbit" : "bit";
+case TarnLexer.BINARY -> large ? "blob" : varying ? "varbinary" : "binary"; default -> large ? "clob" : varying ? "varchar" : "bpchar"; }; }
 
-    private static IntervalField field(IntervalFieldContext context) {
-        return IntervalField.valueOf(context.getText().toUpperCase(Locale.ROOT));
-    }
+private static TypeName floatType(int bits, Position position) { if (bits < 1 || bits > DOUBLE_PRECISION) { throw ParseException.of("22023", position, "precision for type float must be between 1 and 53 bits"); }
+return TypeName.of(bits <= REAL_PRECISION ? "float4" : "float8", position); }
 
-    /** Returns the type's keywords in upper case, without arguments or the time zone clause. */
-    private static String name(TypeNameContext context) {
-        StringBuilder name = new StringBuilder(context.getStart().getText());
-        if (context.PRECISION() != null) {
-            name.append(" PRECISION");
-        } else if (context.VARYING() != null) {
-            name.append(" VARYING");
-        } else if (context.LARGE() != null) {
-            name.append(" LARGE OBJECT");
-        }
-        return name.toString().toUpperCase(Locale.ROOT);
-    }
+private TypeName interval(@Nullable IntervalQualifierContext fields, @Nullable TypeArgumentsContext precision, Position position) {
+if (fields == null) { return builtin("interval", modifiers(precision), null, position); }
+IntervalField start = field(fields.intervalField(0)); IntervalField end = fields.TO() == null ? start : field(fields.intervalField(1));
+boolean validRange = start == IntervalField.YEAR ? end == IntervalField.MONTH : start != IntervalField.MONTH && start.compareTo(end) < 0;
+if ((fields.TO() != null && !validRange) || precision != null || (fields.typeArguments() != null && end != IntervalField.SECOND)) { throw source.error(fields, "invalid interval fields", "Use a form such as YEAR TO MONTH or DAY TO SECOND(3)."); }
+return builtin("interval", modifiers(fields.typeArguments()), new IntervalQualifier(start, end, source.position(fields)), position); }
 
-    private @Nullable Integer precision(TypeNameContext context) {
-        TerminalNode fraction = context.EXACT_NUMBER();
-        return fraction != null ? Integer.valueOf(integer(fraction)) : argument(context.typeArguments(), 0);
-    }
+private static IntervalField field(IntervalFieldContext context) { return IntervalField.valueOf(context.getText().toUpperCase(Locale.ROOT)); }
 
-    private @Nullable Integer argument(@Nullable TypeArgumentsContext context, int index) {
-        return context == null || context.EXACT_NUMBER().size() <= index
-                ? null
-                : Integer.valueOf(integer(context.EXACT_NUMBER(index)));
-    }
+private static TypeName builtin(String name, List<Integer> modifiers, @Nullable IntervalQualifier fields, Position position) { return new TypeName(QualifiedName.of(new Identifier(name, false, position)), modifiers, fields, false, position); }
 
-    private void checkArguments(
-            TypeNameContext context, Kind kind, String name, @Nullable Integer precision, @Nullable Integer scale) {
-        int allowed = switch (kind) {
-            case DECIMAL -> 2;
-            case CHAR, VARCHAR, BINARY, VARBINARY, TIME, TIMESTAMP -> 1;
-            case DOUBLE -> name.equals("FLOAT") ? 1 : 0;
-            default -> 0;
-        };
-        if (allowed == 0 && precision != null) {
-            throw source.error(
-                    Objects.requireNonNull(context.typeArguments()).getStart(),
-                    "type " + name + " does not accept a length or precision",
-                    null);
-        }
-        if (allowed < 2 && scale != null) {
-            throw source.error(
-                    Objects.requireNonNull(context.typeArguments())
-                            .EXACT_NUMBER(1)
-                            .getSymbol(),
-                    "type " + name + " does not accept a scale",
-                    null);
-        }
-    }
+private List<Integer> modifiers(@Nullable TypeArgumentsContext context) { List<Integer> modifiers = new ArrayList<>();
+for (int i = 1; context != null && i < context.getChildCount(); i++) { TerminalNode node = (TerminalNode) context.getChild(i);
+if (node.getSymbol().getType() == TarnLexer.EXACT_NUMBER) { modifiers.add(context.getChild(i - 1).getText().equals("-") ? -integer(node) : integer(node)); } }
+return modifiers; }
+
+int integer(TerminalNode node) { try { return Integer.parseInt(node.getText()); } catch (NumberFormatException e) { throw source.error(node.getSymbol(), "value \"" + node.getText() + "\" is out of range for type INTEGER", null); } }
+
+/** Rejects a COLLATE clause that would change the sort order. */
+void checkCollation(@Nullable CollationContext context) { if (context == null) { return; }
+String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName())).toString();
+if (!COLLATIONS.contains(name)) { throw source.unsupported(context, "collation \"" + name + "\""); } }
 }

@@ -11,6 +11,7 @@ public final class ParseException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
+    private final String sqlState;
     private final transient Position position;
     private final String primaryMessage;
     private final @Nullable String detail;
@@ -29,11 +30,37 @@ public final class ParseException extends RuntimeException {
      * @param hint a sentence that suggests a fix, or null
      */
     public ParseException(Position position, String primaryMessage, @Nullable String detail, @Nullable String hint) {
+        this("42601", position, primaryMessage, detail, hint);
+    }
+
+    private ParseException(
+            String sqlState, Position position, String primaryMessage, @Nullable String detail, @Nullable String hint) {
         super(primaryMessage + " (line " + position.line() + ", column " + position.column() + ")");
+        this.sqlState = sqlState;
         this.detail = detail;
         this.position = position;
         this.primaryMessage = primaryMessage;
         this.hint = hint;
+    }
+
+    /** Creates an error with a specific SQLSTATE. */
+    public static ParseException of(String sqlState, Position position, String primaryMessage) {
+        return new ParseException(sqlState, position, primaryMessage, null, null);
+    }
+
+    /** Creates the error for valid PostgreSQL syntax that Tarn does not implement (SQLSTATE 0A000). */
+    public static ParseException unsupported(Position position, String feature) {
+        return of("0A000", position, feature + " is not supported");
+    }
+
+    /** Creates the error for a statement that exceeds a limit of the parser (SQLSTATE 54001). */
+    public static ParseException tooComplex(Position position) {
+        return new ParseException(
+                "54001",
+                position,
+                "statement is too long or nested too deeply",
+                null,
+                "Split the statement, or move subqueries into a WITH clause.");
     }
 
     /** Returns the line number, starting at 1. */
@@ -51,9 +78,9 @@ public final class ParseException extends RuntimeException {
         return position.offset();
     }
 
-    /** Returns the SQLSTATE for syntax errors. */
+    /** Returns the SQLSTATE, which is 42601 for ordinary syntax errors. */
     public String sqlState() {
-        return "42601";
+        return sqlState;
     }
 
     /** Returns the message without the position. */

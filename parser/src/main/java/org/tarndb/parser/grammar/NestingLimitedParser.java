@@ -8,11 +8,8 @@ import org.antlr.v4.runtime.TokenStream;
 /** The base class of the generated parser, which limits rule nesting to prevent stack overflow. */
 public abstract class NestingLimitedParser extends Parser {
 
-    /**
-     * The maximum rule depth. Each level of parentheses enters 14 rules, so this allows about 125 levels and uses about
-     * half of a default 1 MB stack.
-     */
-    static final int MAX_DEPTH = 1_800;
+    /** The maximum rule depth. A level of parentheses enters five rules, so this allows about 240 levels. */
+    static final int MAX_DEPTH = 1_200;
 
     private int depth;
 
@@ -40,7 +37,7 @@ public abstract class NestingLimitedParser extends Parser {
         super.reset();
     }
 
-    /** Thrown when the input exceeds the maximum rule depth. */
+    /** Thrown when the input is nested too deeply to parse with bounded stack and time. */
     public static final class NestingException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

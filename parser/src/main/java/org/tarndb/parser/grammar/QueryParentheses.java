@@ -59,7 +59,8 @@ public final class QueryParentheses {
 
     private boolean enclosesQuery(int open) {
         return switch (type(open + 1)) {
-            case TarnLexer.SELECT, TarnLexer.VALUES, TarnLexer.TABLE, TarnLexer.WITH -> true;
+            case TarnLexer.SELECT, TarnLexer.TABLE, TarnLexer.WITH -> true;
+            case TarnLexer.VALUES -> startsRow(type(open + 2));
             case TarnLexer.QUERY_LPAREN -> continuesQuery(type(closing[open + 1] + 1), opensArgumentList(open));
             default -> false;
         };
@@ -86,7 +87,7 @@ public final class QueryParentheses {
         int before = type(open - 1);
         return switch (before) {
             case TarnLexer.VALUES, TarnLexer.CHECK, TarnLexer.LEFT, TarnLexer.RIGHT, TarnLexer.CAST -> true;
-            case TarnLexer.EXPLAIN, TarnLexer.ANALYZE -> false;
+            case TarnLexer.EXPLAIN, TarnLexer.EXISTS, TarnLexer.MATERIALIZED -> false;
             default -> Keywords.canBeIdentifier(before) && !isTargetOfInsert(open - 1);
         };
     }
@@ -98,6 +99,11 @@ public final class QueryParentheses {
             i -= 2;
         }
         return i >= 1 && type(i - 1) == TarnLexer.INTO;
+    }
+
+    /** Distinguishes the VALUES keyword from a column of that name by the next token. */
+    private static boolean startsRow(int type) {
+        return type == TarnLexer.LPAREN || type == TarnLexer.QUERY_LPAREN || type == TarnLexer.ROW;
     }
 
     private int type(int index) {

@@ -10,10 +10,15 @@ public final class Tokenizer {
 
     /** Returns all tokens of a text. Comments and whitespace are on the hidden channel. */
     public static CommonTokenStream tokens(String text) {
-        TarnLexer lexer = new TarnLexer(CharStreams.fromString(text));
-        lexer.removeErrorListeners();
-        CommonTokenStream tokens = new CommonTokenStream(lexer);
+        CommonTokenStream tokens = new CommonTokenStream(lexer(text));
         tokens.fill();
         return tokens;
+    }
+
+    /** Returns a lexer that produces the tokens of a text on demand. */
+    public static TarnLexer lexer(String text) {
+        TarnLexer lexer = new TarnLexer(CharStreams.fromString(text));
+        lexer.removeErrorListeners();
+        return lexer;
     }
 }

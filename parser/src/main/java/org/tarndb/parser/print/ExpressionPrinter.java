@@ -4,10 +4,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
-import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
-import org.tarndb.parser.ast.expression.AtTimeZone;
+import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.CaseExpression;
@@ -19,7 +20,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.ExpressionVisitor;
-import org.tarndb.parser.ast.expression.Extract;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.FunctionCall.NullTreatment;
 import org.tarndb.parser.ast.expression.InList;
@@ -30,15 +31,18 @@ import org.tarndb.parser.ast.expression.IsTruth;
 import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
-import org.tarndb.parser.ast.expression.NextValue;
+import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.expression.QuantifiedComparison;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
-import org.tarndb.parser.ast.expression.Trim;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.UnaryExpression;
-import org.tarndb.parser.ast.expression.UnaryExpression.UnaryOperator;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.Window.WindowName;
 import org.tarndb.parser.ast.expression.Window.WindowSpecification;
@@ -65,7 +69,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitParameter(Parameter node) {
-        return out.add("?");
+        return out.add("$" + (node.index() + 1));
     }
 
     @Override
@@ -74,13 +78,19 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     @Override
+    public SqlBuffer visitNot(Not node) {
+        return out.add("NOT ").expression(node.operand(), Precedence.NOT);
+    }
+
+    @Override
     public SqlBuffer visitUnaryExpression(UnaryExpression node) {
-        if (node.operator() == UnaryOperator.NOT) {
-            return out.add("NOT ").expression(node.operand(), Precedence.NOT);
-        }
-        out.add(node.operator().symbol());
-        // Separate adjacent signs, because "--" would start a comment.
-        return out.addIf(node.operand() instanceof UnaryExpression, " ").expression(node.operand(), Precedence.SIGN);
+        // Adjacent symbols would form a different operator or start a comment.
+        boolean separate = node.operand() instanceof UnaryExpression || node.operand() instanceof Literal;
+        return out.add(escape(node.operator())).addIf(separate, " ").expression(node.operand(), Precedence.SIGN);
+    }
+
+    private static String escape(String operator) {
+        return operator.replace("?", "??");
     }
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
@@ -95,7 +105,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         }
         out.expression(first, precedence + 1);
         for (BinaryExpression binary : chain) {
-            out.add(" " + binary.operator().symbol() + " ").expression(binary.right(), precedence + 1);
+            out.add(" " + (binary.operator().matches("[?][|&]?") ? binary.operator() : escape(binary.operator())) + " ")
+                    .expression(binary.right(), precedence + 1);
         }
         return out;
     }
@@ -120,9 +131,20 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitQuantifiedComparison(QuantifiedComparison node) {
-        return out.expression(node.left(), Precedence.RANGE)
-                .add(" " + node.operator().symbol() + " " + node.quantifier() + " ")
-                .subquery(node.query());
+        return quantified(node.left(), node.operator(), node.quantifier()).subquery(node.query());
+    }
+
+    @Override
+    public SqlBuffer visitArrayComparison(ArrayComparison node) {
+        return quantified(node.left(), node.operator(), node.quantifier())
+                .add("(")
+                .expression(node.array())
+                .add(")");
+    }
+
+    private SqlBuffer quantified(Expression left, String operator, QuantifiedComparison.Quantifier quantifier) {
+        return out.expression(left, Precedence.ofInfix(operator) + 1)
+                .add(" " + escape(operator) + " " + quantifier + " ");
     }
 
     @Override
@@ -141,7 +163,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     private SqlBuffer truthTest(Expression operand, boolean negated) {
-        return out.expression(operand, Precedence.TRUTH_TEST).add(" IS ").addIf(negated, "NOT ");
+        return out.expression(operand, Precedence.COMPARISON).add(" IS ").addIf(negated, "NOT ");
     }
 
     @Override
@@ -200,39 +222,37 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     @Override
-    public SqlBuffer visitExtract(Extract node) {
-        out.add("EXTRACT(");
-        if (FIELDS.contains(node.field())) {
-            out.add(node.field());
-        } else {
-            out.string(node.field());
-        }
-        return out.add(" FROM ").expression(node.source()).add(")");
-    }
-
-    @Override
-    public SqlBuffer visitTrim(Trim node) {
-        return out.add("TRIM(" + node.side())
-                .clause(" ", node.characters())
-                .add(" FROM ")
-                .expression(node.source())
-                .add(")");
-    }
-
-    @Override
     public SqlBuffer visitSpecialValue(SpecialValue node) {
         return out.add(node.kind().name()).addIf(node.precision() != null, "(" + node.precision() + ")");
     }
 
     @Override
     public SqlBuffer visitFunctionCall(FunctionCall node) {
+        // These two functions cannot be called with an ordinary argument list.
+        String keyword = node.name().last().quoted() ? "" : node.name().toString();
+        List<Expression> arguments = node.arguments();
+        if (keyword.equals("position")) {
+            return out.add("POSITION(")
+                    .value(arguments.get(1))
+                    .add(" IN ")
+                    .value(arguments.get(0))
+                    .add(")");
+        }
+        if (keyword.equals("extract") && arguments.get(0) instanceof Literal.StringLiteral field) {
+            String word = field.value().toUpperCase(Locale.ROOT);
+            out.add("EXTRACT(");
+            return (FIELDS.contains(word) ? out.add(word) : out.string(field.value()))
+                    .add(" FROM ")
+                    .expression(arguments.get(1))
+                    .add(")");
+        }
         return call(node);
     }
 
     /** Prints ROW for a single value, which would otherwise parse as a parenthesized expression. */
     @Override
     public SqlBuffer visitRowConstructor(RowConstructor node) {
-        return out.add(node.values().size() == 1 ? "ROW(" : "(")
+        return out.add(node.values().size() < 2 ? "ROW(" : "(")
                 .list(node.values(), out::expression)
                 .add(")");
     }
@@ -248,10 +268,44 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
     }
 
     @Override
-    public SqlBuffer visitAtTimeZone(AtTimeZone node) {
-        return out.expression(node.operand(), Precedence.SUFFIX)
-                .add(" AT TIME ZONE ")
-                .expression(node.zone(), Precedence.PRIMARY);
+    public SqlBuffer visitArraySubquery(ArraySubquery node) {
+        return out.add("ARRAY").subquery(node.query());
+    }
+
+    @Override
+    public SqlBuffer visitSubscript(Subscript node) {
+        return subscripted(node.operand()).add("[").expression(node.index()).add("]");
+    }
+
+    @Override
+    public SqlBuffer visitSlice(Slice node) {
+        return subscripted(node.operand())
+                .add("[")
+                .clause("", node.lower())
+                .add(":")
+                .clause("", node.upper())
+                .add("]");
+    }
+
+    private SqlBuffer subscripted(Expression operand) {
+        return operand instanceof ColumnReference
+                ? out.expression(operand)
+                : out.add("(").expression(operand).add(")");
+    }
+
+    @Override
+    public SqlBuffer visitFieldSelection(FieldSelection node) {
+        return out.add("(").expression(node.operand()).add(").").name(node.field());
+    }
+
+    @Override
+    public SqlBuffer visitWholeRow(WholeRow node) {
+        return out.name(node.table()).add(".*");
+    }
+
+    @Override
+    public SqlBuffer visitNamedArgument(NamedArgument node) {
+        return out.name(node.name()).add(" => ").expression(node.value());
     }
 
     @Override
@@ -259,14 +313,11 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         return out.add("DEFAULT");
     }
 
-    @Override
-    public SqlBuffer visitNextValue(NextValue node) {
-        return out.add("NEXT VALUE FOR ").name(node.sequence());
-    }
-
     private SqlBuffer call(FunctionCall call) {
         out.name(call.name()).add("(").addIf(call.distinct(), "DISTINCT ").addIf(call.star(), "*");
-        arguments(call).orderBy(" ORDER BY ", call.orderBy()).add(")");
+        out.list(call.arguments(), out::expression)
+                .orderBy(" ORDER BY ", call.orderBy())
+                .add(")");
         if (!call.withinGroup().isEmpty()) {
             out.add(" WITHIN GROUP (").orderBy("ORDER BY ", call.withinGroup()).add(")");
         }
@@ -275,21 +326,6 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         }
         out.addIf(call.nullTreatment() != NullTreatment.UNSPECIFIED, " " + call.nullTreatment() + " NULLS");
         return call.over() == null ? out : window(out.add(" OVER "), call.over());
-    }
-
-    /**
-     * Prints call arguments. A predicate as the first argument of POSITION needs parentheses, because the grammar
-     * allows IN after that argument.
-     */
-    private SqlBuffer arguments(FunctionCall call) {
-        Identifier name = call.name().last();
-        boolean position =
-                call.name().isSimple() && !name.quoted() && name.text().equals("position");
-        List<Expression> arguments = call.arguments();
-        if (!position || arguments.isEmpty()) {
-            return out.list(arguments, out::expression);
-        }
-        return out.value(arguments.get(0)).clause(", ", arguments.subList(1, arguments.size()), out::expression);
     }
 
     private static SqlBuffer window(SqlBuffer out, Window window) {
@@ -347,34 +383,17 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
             return out.add(value.value() ? "TRUE" : "FALSE");
         }
         if (literal instanceof Literal.ExactNumber number) {
-            return out.add(number.value().toPlainString());
+            return out.add(number.value().toPlainString())
+                    .addIf(!number.integer() && number.value().scale() == 0, "E0");
         }
-        if (literal instanceof Literal.ApproximateNumber number) {
-            return out.add(approximate(number.value()));
-        }
+
         if (literal instanceof Literal.StringLiteral string) {
             return out.string(string.value());
         }
         if (literal instanceof Literal.BinaryLiteral binary) {
             return out.add("X").string(HexFormat.of().withUpperCase().formatHex(binary.value()));
         }
-        if (literal instanceof Literal.DateTimeLiteral dateTime) {
-            return out.add(dateTime.kind().name())
-                    .addIf(dateTime.withTimeZone(), " WITH TIME ZONE")
-                    .add(" ")
-                    .string(dateTime.text());
-        }
-        return literal instanceof Literal.IntervalLiteral interval ? interval(out, interval) : out.add("NULL");
-    }
 
-    /** Formats a number with an exponent, so that it parses as an approximate literal. */
-    private static String approximate(double value) {
-        String text = Double.toString(value);
-        return text.indexOf('E') < 0 ? text + "E0" : text;
-    }
-
-    private static SqlBuffer interval(SqlBuffer out, Literal.IntervalLiteral interval) {
-        out.add("INTERVAL ").addIf(interval.negative(), "-").string(interval.text());
-        return interval.qualifier() == null ? out : TypePrinter.print(out.add(" "), interval.qualifier());
+        return out.add("NULL");
     }
 }

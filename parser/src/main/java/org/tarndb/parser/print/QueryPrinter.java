@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.DerivedTable;
-import org.tarndb.parser.ast.query.ExplicitTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.LockClause;
@@ -60,7 +59,12 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     }
 
     private void commonTable(CommonTable table) {
-        out.name(table.name()).names(table.columns()).add(" AS ").subquery(table.query());
+        out.name(table.name())
+                .names(table.columns())
+                .add(" AS ")
+                .addIf(Boolean.FALSE.equals(table.materialized()), "NOT ")
+                .addIf(table.materialized() != null, "MATERIALIZED ")
+                .subquery(table.query());
     }
 
     private void limit(RowLimit limit) {
@@ -139,14 +143,11 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     }
 
     @Override
-    public SqlBuffer visitExplicitTable(ExplicitTable node) {
-        return out.add("TABLE ").name(node.name());
-    }
-
-    @Override
     public SqlBuffer visitSelect(Select node) {
-        out.add(node.distinct() ? "SELECT DISTINCT " : "SELECT ")
-                .list(node.items(), this::selectItem)
+        out.add(node.distinct() ? "SELECT DISTINCT" : "SELECT")
+                .clause(" DISTINCT ON (", node.distinctOn(), out::expression)
+                .addIf(!node.distinctOn().isEmpty(), ")")
+                .clause(" ", node.items(), this::selectItem)
                 .clause(" FROM ", node.from(), out::table)
                 .clause(" WHERE ", node.where());
         if (node.groupBy() != null) {

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
@@ -109,7 +110,7 @@ final class SqlBuffer {
 
     /** Appends an expression for the grammar's {@code value} rule, where predicates need parentheses. */
     SqlBuffer value(Expression expression) {
-        return expression(expression, Precedence.CONCAT);
+        return expression(expression, Precedence.OTHER);
     }
 
     SqlBuffer query(Query query) {

@@ -323,7 +323,12 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitExplain(Explain node) {
-        return out.add(node.analyze() ? "EXPLAIN ANALYZE " : "EXPLAIN ").statement(node.statement());
+        if (node.costs() && node.timing()) {
+            return out.add(node.analyze() ? "EXPLAIN ANALYZE " : "EXPLAIN ").statement(node.statement());
+        }
+        return out.add("EXPLAIN (ANALYZE " + node.analyze() + ", COSTS " + node.costs() + ", TIMING " + node.timing()
+                        + ") ")
+                .statement(node.statement());
     }
 
     @Override

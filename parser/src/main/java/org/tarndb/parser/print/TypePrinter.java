@@ -1,37 +1,39 @@
 package org.tarndb.parser.print;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.type.IntervalQualifier;
 import org.tarndb.parser.ast.type.TypeName;
 
-/** Printer for type names and interval qualifiers. */
+/** Printer for type names. It restores the standard spellings of built-in types. */
 final class TypePrinter {
-
     private TypePrinter() {}
 
     static SqlBuffer print(SqlBuffer out, TypeName type) {
-        out.add(type.kind().name());
-        arguments(out, type.precision(), type.scale());
-        if (type.interval() != null) {
-            print(out.add(" "), type.interval());
+        String standard = type.name().last().quoted() ? null : standardName(type);
+        if (standard == null) {
+            out.name(type.name());
+        } else {
+            out.add(standard);
         }
-        return out.addIf(type.withTimeZone(), " WITH TIME ZONE");
+        return out.addIf(type.interval() != null, " " + type.interval())
+                .clause("(", type.modifiers(), modifier -> out.add(modifier.toString()))
+                .addIf(!type.modifiers().isEmpty(), ")")
+                .addIf(type.array(), "[]");
     }
 
-    static SqlBuffer print(SqlBuffer out, IntervalQualifier qualifier) {
-        out.add(qualifier.start().name());
-        if (qualifier.end() == null) {
-            return arguments(out, qualifier.precision(), qualifier.fractionalPrecision());
-        }
-        arguments(out, qualifier.precision(), null);
-        out.add(" TO ").add(qualifier.end().name());
-        return arguments(out, qualifier.fractionalPrecision(), null);
-    }
-
-    private static SqlBuffer arguments(SqlBuffer out, @Nullable Integer first, @Nullable Integer second) {
-        if (first == null) {
-            return out;
-        }
-        return out.add("(" + first + (second == null ? "" : ", " + second) + ")");
+    private static @Nullable String standardName(TypeName type) {
+        String name = type.name().toString();
+        return switch (name) {
+            case "bool" -> "BOOLEAN";
+            case "int2" -> "SMALLINT";
+            case "int4" -> "INTEGER";
+            case "int8" -> "BIGINT";
+            case "float4" -> "REAL";
+            case "float8" -> "DOUBLE PRECISION";
+            case "bpchar" -> type.modifiers().isEmpty() ? null : "CHAR";
+            case "numeric", "varchar", "text", "date", "time", "timestamp", "timestamptz", "interval", "uuid" ->
+                name.toUpperCase(Locale.ROOT);
+            default -> null;
+        };
     }
 }

@@ -40,9 +40,10 @@ public final class Highlighter {
         }
         return switch (type) {
             case TarnLexer.IDENTIFIER, TarnLexer.QUOTED_IDENTIFIER -> TokenClass.IDENTIFIER;
-            case TarnLexer.STRING, TarnLexer.HEX_STRING -> TokenClass.STRING;
-            case TarnLexer.EXACT_NUMBER, TarnLexer.APPROXIMATE_NUMBER -> TokenClass.NUMBER;
-            case TarnLexer.QUESTION -> TokenClass.PARAMETER;
+            case TarnLexer.STRING, TarnLexer.HEX_STRING, TarnLexer.NATIONAL_STRING, TarnLexer.BIT_STRING ->
+                TokenClass.STRING;
+            case TarnLexer.EXACT_NUMBER -> TokenClass.NUMBER;
+            case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> TokenClass.PARAMETER;
             case TarnLexer.LINE_COMMENT, TarnLexer.BLOCK_COMMENT -> TokenClass.COMMENT;
             case TarnLexer.WHITESPACE -> TokenClass.WHITESPACE;
             case TarnLexer.UNCLOSED_STRING,

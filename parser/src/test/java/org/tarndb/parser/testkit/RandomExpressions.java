@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
-import org.tarndb.parser.ast.expression.AtTimeZone;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
-import org.tarndb.parser.ast.expression.BinaryExpression.BinaryOperator;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.CaseExpression.WhenClause;
 import org.tarndb.parser.ast.expression.Cast;
@@ -22,7 +21,7 @@ import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.Comparison.ComparisonOperator;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.Extract;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.InQuery;
@@ -34,14 +33,14 @@ import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.QuantifiedComparison;
 import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
-import org.tarndb.parser.ast.expression.Trim;
-import org.tarndb.parser.ast.expression.Trim.TrimSide;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.UnaryExpression;
-import org.tarndb.parser.ast.expression.UnaryExpression.UnaryOperator;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.Values;
@@ -51,6 +50,8 @@ import org.tarndb.parser.ast.type.TypeName;
 public final class RandomExpressions {
 
     private static final Position POS = Position.NONE;
+
+    private static final String[] OPERATORS = {"+", "-", "*", "/", "%", "^", "||", "->>", "?", "?|", "@?"};
 
     private final Random random;
 
@@ -66,11 +67,10 @@ public final class RandomExpressions {
         int childHeight = height - 1;
         List<Supplier<Expression>> kinds = List.of(
                 this::leaf,
-                () -> new UnaryExpression(pick(UnaryOperator.values()), expression(childHeight), POS),
-                () -> new BinaryExpression(
-                        pick(BinaryOperator.values()), expression(childHeight), expression(childHeight), POS),
-                () -> new BinaryExpression(
-                        pick(BinaryOperator.values()), expression(childHeight), expression(childHeight), POS),
+                () -> new UnaryExpression(flag() ? "+" : "~", expression(childHeight), POS),
+                () -> new Not(expression(childHeight), POS),
+                () -> new BinaryExpression(pick(OPERATORS), expression(childHeight), expression(childHeight), POS),
+                () -> new BinaryExpression(pick(OPERATORS), expression(childHeight), expression(childHeight), POS),
                 () -> logical(childHeight),
                 () -> new Comparison(
                         pick(ComparisonOperator.values()), expression(childHeight), expression(childHeight), POS),
@@ -84,7 +84,7 @@ public final class RandomExpressions {
                 () -> new Like(
                         expression(childHeight), expression(childHeight), optional(childHeight), flag(), flag(), POS),
                 () -> new QuantifiedComparison(
-                        pick(ComparisonOperator.values()),
+                        flag() ? "=" : "~~",
                         expression(childHeight),
                         pick(Quantifier.values()),
                         query(childHeight),
@@ -92,9 +92,10 @@ public final class RandomExpressions {
                 () -> new Exists(query(childHeight), POS),
                 () -> new CaseExpression(optional(childHeight), branches(childHeight), optional(childHeight), POS),
                 () -> new Cast(expression(childHeight), type(), POS),
-                () -> new AtTimeZone(expression(childHeight), expression(childHeight), POS),
-                () -> new Extract("YEAR", expression(childHeight), POS),
-                () -> new Trim(pick(TrimSide.values()), optional(childHeight), expression(childHeight), POS),
+                () -> new Subscript(expression(childHeight), expression(childHeight), POS),
+                () -> new Slice(expression(childHeight), optional(childHeight), optional(childHeight), POS),
+                () -> new ArrayComparison(flag() ? "=" : "~~", expression(childHeight), Quantifier.ALL, leaf(), POS),
+                () -> new FieldSelection(expression(childHeight), name(), POS),
                 () -> FunctionCall.of(name(), list(0, childHeight)),
                 () -> FunctionCall.of(new Identifier("position", false, POS), List.of(expression(childHeight), leaf())),
                 () -> new RowConstructor(list(1, childHeight), POS),
@@ -105,8 +106,8 @@ public final class RandomExpressions {
 
     private Expression leaf() {
         return switch (random.nextInt(9)) {
-            case 0 -> new Literal.ExactNumber(BigDecimal.valueOf(random.nextInt(1_000), random.nextInt(4)), POS);
-            case 1 -> new Literal.ApproximateNumber(Math.abs(random.nextGaussian()) * 1e6, POS);
+            case 0 -> new Literal.ExactNumber(BigDecimal.valueOf(random.nextInt(1_000), random.nextInt(4)), false, POS);
+            case 1 -> new Literal.ExactNumber(BigDecimal.valueOf(random.nextInt()), true, POS);
             case 2 ->
                 new Literal.StringLiteral(
                         List.of("", "a", "it's", "--", "\"", "\n").get(random.nextInt(6)), POS);
@@ -120,7 +121,7 @@ public final class RandomExpressions {
     }
 
     private Identifier name() {
-        String text = List.of("a", "value", "x y", "end", "quo\"te", "SELECT").get(random.nextInt(6));
+        String text = List.of("a", "value", "x y", "year", "quo\"te", "SELECT").get(random.nextInt(6));
         return new Identifier(text, !text.matches("[a-z]+"), POS);
     }
 
@@ -152,8 +153,8 @@ public final class RandomExpressions {
 
     private TypeName type() {
         return flag()
-                ? new TypeName(TypeName.Kind.INTEGER, null, null, false, null, POS)
-                : new TypeName(TypeName.Kind.DECIMAL, 10, 2, false, null, POS);
+                ? TypeName.of("int4", POS)
+                : new TypeName(QualifiedName.of(name()), List.of(10, -2), null, flag(), POS);
     }
 
     /** Returns either {@code minSize} expressions or one more. */

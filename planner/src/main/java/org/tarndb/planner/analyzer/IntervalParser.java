@@ -6,7 +6,8 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tarndb.parser.ast.expression.Literal.IntervalLiteral;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.parser.ast.type.IntervalQualifier;
 import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.planner.expr.Literal;
@@ -30,9 +31,9 @@ public final class IntervalParser {
      *
      * @throws TarnException INVALID_DATETIME if the text is not a valid interval
      */
-    public static Literal bind(IntervalLiteral literal) {
-        IntervalQualifier qualifier = literal.qualifier();
-        boolean yearMonth = qualifier == null ? isYearMonth(literal.text()) : isYearMonth(qualifier);
+    public static Literal bind(Cast literal) {
+        IntervalQualifier qualifier = literal.type().interval();
+        boolean yearMonth = qualifier == null ? isYearMonth(text(literal)) : isYearMonth(qualifier);
         long value = qualifier == null ? parseUnits(literal) : parse(literal, qualifier);
         return new Literal(yearMonth ? SqlType.INTERVAL_YEAR_MONTH : SqlType.INTERVAL_DAY_TIME, value);
     }
@@ -42,9 +43,9 @@ public final class IntervalParser {
     }
 
     /** Parses the standard form, which has one number for each field of the qualifier. */
-    private static long parse(IntervalLiteral literal, IntervalQualifier qualifier) {
-        String text = literal.text().trim();
-        boolean negative = literal.negative() ^ text.startsWith("-");
+    private static long parse(Cast literal, IntervalQualifier qualifier) {
+        String text = text(literal).trim();
+        boolean negative = text.startsWith("-");
         Matcher numbers = NUMBERS.matcher(text);
         BigDecimal total = BigDecimal.ZERO;
         int last = (qualifier.end() == null ? qualifier.start() : qualifier.end()).ordinal();
@@ -67,9 +68,9 @@ public final class IntervalParser {
     }
 
     /** Parses the form with named units. Year-month and day-time units cannot be mixed. */
-    private static long parseUnits(IntervalLiteral literal) {
-        Matcher parts = AMOUNT_AND_UNIT.matcher(literal.text());
-        boolean yearMonth = isYearMonth(literal.text());
+    private static long parseUnits(Cast literal) {
+        Matcher parts = AMOUNT_AND_UNIT.matcher(text(literal));
+        boolean yearMonth = isYearMonth(text(literal));
         BigDecimal total = BigDecimal.ZERO;
         int end = 0;
         while (parts.find()) {
@@ -80,10 +81,10 @@ public final class IntervalParser {
             total = total.add(new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(unitsOf(field))));
             end = parts.end();
         }
-        if (end == 0 || !literal.text().substring(end).isBlank()) {
+        if (end == 0 || !text(literal).substring(end).isBlank()) {
             throw invalid(literal);
         }
-        return toLongExact(literal, literal.negative() ? total.negate() : total);
+        return toLongExact(literal, total);
     }
 
     private static int fieldOf(String unit) {
@@ -102,7 +103,7 @@ public final class IntervalParser {
                 : field == IntervalField.MONTH.ordinal() ? 1 : MICROS_PER_FIELD[field];
     }
 
-    private static long toLongExact(IntervalLiteral literal, BigDecimal total) {
+    private static long toLongExact(Cast literal, BigDecimal total) {
         try {
             return total.longValueExact();
         } catch (ArithmeticException e) {
@@ -110,11 +111,21 @@ public final class IntervalParser {
         }
     }
 
-    private static TarnException invalid(IntervalLiteral literal) {
+    private static TarnException invalid(Cast literal) {
         return errorAt(
                         literal,
                         ErrorCode.INVALID_DATETIME,
-                        "invalid input syntax for type interval: \"" + literal.text() + "\"")
+                        "invalid input syntax for type interval: \"" + text(literal) + "\"")
                 .withHint("Use a form such as INTERVAL '3' DAY or INTERVAL '1-06' YEAR TO MONTH.");
+    }
+
+    /** Returns whether a cast is an interval literal. */
+    public static boolean isLiteral(Cast cast) {
+        return cast.operand() instanceof StringLiteral
+                && cast.type().name().toString().equals("interval");
+    }
+
+    private static String text(Cast literal) {
+        return ((StringLiteral) literal.operand()).value();
     }
 }

@@ -3,15 +3,13 @@ package org.tarndb.planner.analyzer;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.expression.Literal.ApproximateNumber;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Literal.BinaryLiteral;
 import org.tarndb.parser.ast.expression.Literal.BooleanLiteral;
-import org.tarndb.parser.ast.expression.Literal.DateTimeLiteral;
 import org.tarndb.parser.ast.expression.Literal.ExactNumber;
 import org.tarndb.parser.ast.expression.Literal.NullLiteral;
 import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -21,8 +19,7 @@ public final class LiteralBinder {
     /** The type of TIME literals. It has the maximum precision so that no digits are lost. */
     public static final SqlType TIME = new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
 
-    private static final Pattern PLAIN_TIMESTAMP =
-            Pattern.compile("\\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}:\\d{2}(\\.\\d{1,6})?");
+    private static final Pattern ZONED = Pattern.compile(".*:\\d{2}(\\.\\d+)? ?([+-]\\d{1,2}:\\d{2}|Z)");
 
     private LiteralBinder() {}
 
@@ -38,31 +35,19 @@ public final class LiteralBinder {
             return literal.value() ? Literal.TRUE : Literal.FALSE;
         }
         if (node instanceof ExactNumber literal) {
-            return exact(literal.value());
+            Literal exact = exact(literal.value());
+            return !literal.integer() && (exact == null || literal.value().scale() == 0)
+                    ? new Literal(SqlType.DOUBLE, literal.value().doubleValue())
+                    : exact;
         }
-        if (node instanceof ApproximateNumber literal) {
-            return new Literal(SqlType.DOUBLE, literal.value());
-        }
+
         if (node instanceof StringLiteral literal) {
             return new Literal(SqlType.VARCHAR, literal.value());
         }
         if (node instanceof BinaryLiteral literal) {
             return new Literal(SqlType.VARBINARY, literal.value());
         }
-        if (node instanceof DateTimeLiteral literal) {
-            return dateTime(literal);
-        }
-        return null;
-    }
 
-    /** Returns the negated constant, or null if the literal is not a number. */
-    static @Nullable Literal bindNegated(org.tarndb.parser.ast.expression.Literal node) {
-        if (node instanceof ExactNumber literal) {
-            return exact(literal.value().negate());
-        }
-        if (node instanceof ApproximateNumber literal) {
-            return new Literal(SqlType.DOUBLE, -literal.value());
-        }
         return null;
     }
 
@@ -90,22 +75,21 @@ public final class LiteralBinder {
                 : new Literal(SqlType.decimal(Math.max(1, precision), scale), value.setScale(scale));
     }
 
-    private static @Nullable Literal dateTime(DateTimeLiteral node) {
-        SqlType type = switch (node.kind()) {
-            case DATE -> SqlType.DATE;
-            case TIME -> TIME;
-            case TIMESTAMP -> SqlType.TIMESTAMP;
+    /** Returns the value of a datetime or interval literal, or null for any other cast. */
+    public static @Nullable Literal bindTyped(Cast node) {
+        if (!(node.operand() instanceof StringLiteral text)
+                || !node.type().modifiers().isEmpty()
+                || !node.type().name().toString().matches("date|time|timestamp|timestamptz|interval")) {
+            return null;
+        }
+        if (IntervalParser.isLiteral(node)) {
+            return IntervalParser.bind(node);
+        }
+        SqlType type = switch (node.type().builtinName()) {
+            case "time" -> TIME;
+            case "timestamp" -> ZONED.matcher(text.value()).matches() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;
+            default -> TypeNames.toSqlType(node.type());
         };
-        // A time zone inside the string would change the type, so accept only the plain format.
-        if (node.withTimeZone()
-                || (type == SqlType.TIMESTAMP
-                        && !PLAIN_TIMESTAMP.matcher(node.text()).matches())) {
-            return null;
-        }
-        try {
-            return new Literal(type, Casts.cast(node.text(), SqlType.VARCHAR, type));
-        } catch (TarnException e) {
-            return null;
-        }
+        return new Literal(type, Casts.cast(text.value(), SqlType.VARCHAR, type));
     }
 }

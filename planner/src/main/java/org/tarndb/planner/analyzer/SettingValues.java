@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
@@ -39,11 +40,11 @@ public final class SettingValues {
         if (value instanceof Literal.ExactNumber literal) {
             return literal.value().toPlainString();
         }
-        if (value instanceof Literal.IntervalLiteral literal) {
-            return interval(literal);
+        if (value instanceof Cast cast && cast.operand() instanceof Literal.StringLiteral literal) {
+            return interval(literal.value(), cast.type().interval());
         }
         if (value instanceof UnaryExpression unary && unary.operand() instanceof Literal.ExactNumber literal) {
-            return unary.operator().symbol() + literal.value().toPlainString();
+            return unary.operator() + literal.value().toPlainString();
         }
         throw errorAt(value, ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for parameter \"" + name + "\"")
                 .withHint("Use an identifier, a number, a string, an interval or DEFAULT.");
@@ -53,14 +54,13 @@ public final class SettingValues {
      * Rewrites an interval literal so that it can be parsed without its qualifier, such as {@code '1' HOUR} to {@code 1
      * HOUR}.
      */
-    private static String interval(Literal.IntervalLiteral literal) {
-        IntervalQualifier qualifier = literal.qualifier();
-        String text = literal.text();
-        if (qualifier != null && qualifier.end() == null) {
-            text = text + " " + qualifier.start();
-        } else if (qualifier != null && qualifier.start() == IntervalField.MINUTE) {
-            text = "0:" + text;
+    private static String interval(String text, @Nullable IntervalQualifier qualifier) {
+        if (qualifier == null) {
+            return text;
         }
-        return (literal.negative() ? "-" : "") + text;
+        if (qualifier.start() == qualifier.end()) {
+            return text + " " + qualifier.start();
+        }
+        return qualifier.start() == IntervalField.MINUTE ? "0:" + text : text;
     }
 }

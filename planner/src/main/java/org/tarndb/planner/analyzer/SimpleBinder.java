@@ -6,7 +6,6 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
-import org.tarndb.parser.ast.expression.BinaryExpression.BinaryOperator;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
@@ -15,6 +14,7 @@ import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.UnaryExpression;
@@ -105,10 +105,10 @@ public final class SimpleBinder {
      * Returns the result type of integer or double arithmetic, or null for other types. Calcite derives DECIMAL
      * precision.
      */
-    private static @Nullable SqlType arithmeticType(BinaryOperator operator, SqlType left, SqlType right) {
+    private static @Nullable SqlType arithmeticType(String operator, SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
-        if (operator == BinaryOperator.CONCAT || operator == BinaryOperator.MODULO) {
+        if (!List.of("+", "-", "*", "/").contains(operator)) {
             return null;
         }
         if (a.isInteger() && b.isInteger()) {
@@ -119,35 +119,25 @@ public final class SimpleBinder {
         return doubles ? SqlType.DOUBLE : null;
     }
 
-    private static Function functionOf(BinaryOperator operator) {
+    private static Function functionOf(String operator) {
         return switch (operator) {
-            case ADD -> Function.ADD;
-            case SUBTRACT -> Function.SUBTRACT;
-            case MULTIPLY -> Function.MULTIPLY;
-            case DIVIDE -> Function.DIVIDE;
-            case MODULO -> Function.MODULO;
-            case CONCAT -> Function.CONCAT;
+            case "+" -> Function.ADD;
+            case "-" -> Function.SUBTRACT;
+            case "*" -> Function.MULTIPLY;
+            case "/" -> Function.DIVIDE;
+            case "%" -> Function.MODULO;
+            default -> Function.CONCAT;
         };
     }
 
     private @Nullable Expr unary(UnaryExpression node) {
-        return switch (node.operator()) {
-            case NOT -> {
-                Expr operand = bind(node.operand());
-                yield operand != null && isBoolean(operand) ? Call.of(Function.NOT, SqlType.BOOLEAN, operand) : null;
-            }
-            case PLUS -> {
-                Expr operand = bind(node.operand());
-                yield operand != null && operand.type().kind().isNumeric() ? operand : null;
-            }
-            case MINUS -> negate(node.operand());
-        };
+        return node.operator().equals("-")
+                ? negate(node.operand())
+                : node.operator().equals("+") && negate(node.operand()) != null ? bind(node.operand()) : null;
     }
 
     private @Nullable Expr negate(Expression operand) {
-        if (operand instanceof org.tarndb.parser.ast.expression.Literal literal) {
-            return LiteralBinder.bindNegated(literal);
-        }
+
         Expr bound = bind(operand);
         if (bound == null || !bound.type().kind().isNumeric()) {
             return null;
@@ -172,6 +162,10 @@ public final class SimpleBinder {
     }
 
     private @Nullable Expr cast(Cast node) {
+        Expr constant = LiteralBinder.bindTyped(node);
+        if (constant != null) {
+            return constant;
+        }
         SqlType type = TypeNames.toSqlType(node.type());
         Expr operand = node.operand() instanceof Parameter parameter
                 ? parameter(parameter, ParameterTypes.widen(type))
@@ -186,6 +180,10 @@ public final class SimpleBinder {
         }
         if (node instanceof LogicalExpression logical) {
             return logical(logical);
+        }
+        if (node instanceof Not not) {
+            Expr operand = bind(not.operand());
+            return operand != null && isBoolean(operand) ? Call.of(Function.NOT, SqlType.BOOLEAN, operand) : null;
         }
         if (node instanceof IsNull isNull) {
             Expr operand = bind(isNull.operand());

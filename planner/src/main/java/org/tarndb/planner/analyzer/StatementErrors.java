@@ -1,6 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.Arrays;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -17,5 +19,17 @@ public final class StatementErrors {
     /** Creates the error for syntax that the parser accepts but the engine does not implement. */
     public static TarnException unsupported(String feature, Node node) {
         return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, feature + " is not supported");
+    }
+
+    /** Converts an error from the parser. */
+    public static TarnException from(ParseException error) {
+        ErrorCode code = Arrays.stream(ErrorCode.values())
+                .filter(candidate -> candidate.sqlState().equals(error.sqlState()))
+                .findFirst()
+                .orElse(ErrorCode.SYNTAX_ERROR);
+        return new TarnException(code, error.primaryMessage(), error)
+                .withDetail(error.detail())
+                .withHint(error.hint())
+                .withPosition(error.line(), error.column());
     }
 }

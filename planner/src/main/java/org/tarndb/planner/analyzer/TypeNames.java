@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.type.IntervalQualifier;
 import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
@@ -22,31 +23,36 @@ public final class TypeNames {
      *     TIME ZONE
      */
     public static SqlType toSqlType(TypeName name) {
-        return switch (name.kind()) {
-            case BOOLEAN -> SqlType.BOOLEAN;
-            case TINYINT -> SqlType.TINYINT;
-            case SMALLINT -> SqlType.SMALLINT;
-            case INTEGER -> SqlType.INTEGER;
-            case BIGINT -> SqlType.BIGINT;
-            case REAL -> SqlType.REAL;
-            case DOUBLE -> SqlType.DOUBLE;
-            case DECIMAL -> decimal(name);
-            case CHAR -> new SqlType(TypeKind.CHAR, length(name, 1), 0);
-            case VARCHAR -> new SqlType(TypeKind.VARCHAR, length(name, SqlType.UNSPECIFIED), 0);
-            case BINARY -> new SqlType(TypeKind.BINARY, length(name, 1), 0);
-            case VARBINARY -> new SqlType(TypeKind.VARBINARY, length(name, SqlType.UNSPECIFIED), 0);
-            case DATE -> SqlType.DATE;
-            case TIME -> time(name);
-            case TIMESTAMP -> timestamp(name);
-            case UUID -> SqlType.UUID;
-            case INTERVAL -> interval(name.interval());
+        if (name.array()) {
+            throw StatementErrors.unsupported("ARRAY", name);
+        }
+        return switch (name.name().toString()) {
+            case "bool" -> SqlType.BOOLEAN;
+            case "tinyint" -> SqlType.TINYINT;
+            case "int2" -> SqlType.SMALLINT;
+            case "int4" -> SqlType.INTEGER;
+            case "int8" -> SqlType.BIGINT;
+            case "float4" -> SqlType.REAL;
+            case "float8", "double" -> SqlType.DOUBLE;
+            case "numeric" -> decimal(name);
+            case "bpchar" -> new SqlType(TypeKind.CHAR, length(name, 1), 0);
+            case "varchar", "text", "string", "clob" ->
+                new SqlType(TypeKind.VARCHAR, length(name, SqlType.UNSPECIFIED), 0);
+            case "binary" -> new SqlType(TypeKind.BINARY, length(name, 1), 0);
+            case "varbinary", "blob", "bytea" -> new SqlType(TypeKind.VARBINARY, length(name, SqlType.UNSPECIFIED), 0);
+            case "date" -> SqlType.DATE;
+            case "time", "timetz" -> time(name);
+            case "timestamp", "timestamptz" -> timestamp(name);
+            case "uuid" -> SqlType.UUID;
+            case "interval" -> interval(name.interval());
+            default -> throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
         };
     }
 
     private static SqlType decimal(TypeName name) {
-        Integer declared = name.precision();
+        Integer declared = name.modifiers().isEmpty() ? null : name.modifiers().get(0);
         int precision = declared == null ? SqlType.DEFAULT_DECIMAL_PRECISION : declared;
-        int scale = name.scale() == null ? 0 : name.scale();
+        int scale = name.modifiers().size() < 2 ? 0 : name.modifiers().get(1);
         if (precision < 1 || precision > SqlType.MAX_DECIMAL_PRECISION) {
             throw invalid(
                     "DECIMAL precision " + precision + " must be between 1 and " + SqlType.MAX_DECIMAL_PRECISION, name);
@@ -58,18 +64,21 @@ public final class TypeNames {
     }
 
     private static int length(TypeName name, int defaultValue) {
-        Integer length = name.precision();
+        Integer length = name.modifiers().isEmpty() ? null : name.modifiers().get(0);
         if (length == null) {
             return defaultValue;
         }
         if (length < 1 || length > SqlType.MAX_LENGTH) {
-            throw invalid(name.kind() + " length " + length + " must be between 1 and " + SqlType.MAX_LENGTH, name);
+            throw invalid(
+                    name.builtinName().toUpperCase(Locale.ROOT) + " length " + length + " must be between 1 and "
+                            + SqlType.MAX_LENGTH,
+                    name);
         }
         return length;
     }
 
     private static SqlType time(TypeName name) {
-        if (name.withTimeZone()) {
+        if (name.builtinName().endsWith("tz")) {
             throw errorAt(name, ErrorCode.FEATURE_NOT_SUPPORTED, "TIME WITH TIME ZONE is not supported")
                     .withHint("Use TIME or TIMESTAMP WITH TIME ZONE.");
         }
@@ -77,18 +86,21 @@ public final class TypeNames {
     }
 
     private static SqlType timestamp(TypeName name) {
-        TypeKind kind = name.withTimeZone() ? TypeKind.TIMESTAMP_WITH_TIME_ZONE : TypeKind.TIMESTAMP;
+        TypeKind kind = name.builtinName().endsWith("tz") ? TypeKind.TIMESTAMP_WITH_TIME_ZONE : TypeKind.TIMESTAMP;
         return new SqlType(
                 kind, fractionalPrecision(name, SqlType.TIMESTAMP.precision(), SqlType.MAX_TIMESTAMP_PRECISION), 0);
     }
 
     private static int fractionalPrecision(TypeName name, int defaultValue, int max) {
-        Integer digits = name.precision();
+        Integer digits = name.modifiers().isEmpty() ? null : name.modifiers().get(0);
         if (digits == null) {
             return defaultValue;
         }
         if (digits < 0 || digits > max) {
-            throw invalid(name.kind() + " precision " + digits + " must be between 0 and " + max, name);
+            throw invalid(
+                    name.builtinName().toUpperCase(Locale.ROOT) + " precision " + digits + " must be between 0 and "
+                            + max,
+                    name);
         }
         return digits;
     }

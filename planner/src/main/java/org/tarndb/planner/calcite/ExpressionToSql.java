@@ -2,6 +2,7 @@ package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlDynamicParam;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
@@ -12,11 +13,11 @@ import org.apache.calcite.sql.fun.SqlLibraryOperators;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
-import org.tarndb.parser.ast.expression.AtTimeZone;
+import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
-import org.tarndb.parser.ast.expression.BinaryExpression.BinaryOperator;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.CaseExpression.WhenClause;
 import org.tarndb.parser.ast.expression.Cast;
@@ -27,7 +28,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.ExpressionVisitor;
-import org.tarndb.parser.ast.expression.Extract;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.InQuery;
@@ -38,19 +39,24 @@ import org.tarndb.parser.ast.expression.Like;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
-import org.tarndb.parser.ast.expression.NextValue;
+import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.QuantifiedComparison;
 import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
-import org.tarndb.parser.ast.expression.Trim;
+import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.LiteralBinder;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.calcite.operator.InListOperator;
 import org.tarndb.planner.calcite.operator.MinusOperator;
-import org.tarndb.planner.calcite.operator.Operators;
+import org.tarndb.planner.calcite.operator.TypedLiteral;
 
 /** The translation of expressions from Tarn's syntax tree to Calcite's. */
 final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
@@ -94,12 +100,6 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     }
 
     @Override
-    public SqlNode visitAtTimeZone(AtTimeZone node) {
-        return functions.call(
-                Operators.AT_TIME_ZONE, SqlNodes.position(node), translateAll(List.of(node.operand(), node.zone())));
-    }
-
-    @Override
     public SqlNode visitBetween(Between node) {
         SqlOperator operator = node.symmetric()
                 ? node.negated() ? SqlStdOperatorTable.SYMMETRIC_NOT_BETWEEN : SqlStdOperatorTable.SYMMETRIC_BETWEEN
@@ -113,6 +113,9 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         List<BinaryExpression> chain = new ArrayList<>();
         Expression leftmost = node;
         while (leftmost instanceof BinaryExpression binary) {
+            if (!List.of("+", "-", "*", "/", "%", "||").contains(binary.operator())) {
+                throw StatementErrors.unsupported("operator " + binary.operator(), binary);
+            }
             chain.add(binary);
             leftmost = binary.left();
         }
@@ -125,14 +128,14 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
         return result;
     }
 
-    private static SqlOperator operator(BinaryOperator operator) {
+    private static SqlOperator operator(String operator) {
         return switch (operator) {
-            case ADD -> SqlStdOperatorTable.PLUS;
-            case SUBTRACT -> MinusOperator.INSTANCE;
-            case MULTIPLY -> SqlStdOperatorTable.MULTIPLY;
-            case DIVIDE -> SqlStdOperatorTable.DIVIDE;
-            case MODULO -> SqlStdOperatorTable.PERCENT_REMAINDER;
-            case CONCAT -> SqlStdOperatorTable.CONCAT;
+            case "+" -> SqlStdOperatorTable.PLUS;
+            case "-" -> MinusOperator.INSTANCE;
+            case "*" -> SqlStdOperatorTable.MULTIPLY;
+            case "/" -> SqlStdOperatorTable.DIVIDE;
+            case "%" -> SqlStdOperatorTable.PERCENT_REMAINDER;
+            default -> SqlStdOperatorTable.CONCAT;
         };
     }
 
@@ -156,6 +159,10 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
 
     @Override
     public SqlNode visitCast(Cast node) {
+        var constant = LiteralBinder.bindTyped(node);
+        if (constant != null) {
+            return new TypedLiteral(constant).toSql(SqlNodes.position(node));
+        }
         return SqlStdOperatorTable.CAST.createCall(
                 SqlNodes.position(node), translate(node.operand()), SqlNodes.typeSpec(node.type()));
     }
@@ -191,11 +198,6 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitExists(Exists node) {
         return SqlStdOperatorTable.EXISTS.createCall(SqlNodes.position(node), queries.query(node.query()));
-    }
-
-    @Override
-    public SqlNode visitExtract(Extract node) {
-        return functions.extract(node);
     }
 
     @Override
@@ -287,11 +289,6 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     }
 
     @Override
-    public SqlNode visitNextValue(NextValue node) {
-        throw StatementErrors.unsupported("NEXT VALUE FOR", node);
-    }
-
-    @Override
     public SqlNode visitParameter(Parameter node) {
         return new SqlDynamicParam(node.index(), SqlNodes.position(node));
     }
@@ -299,7 +296,7 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     @Override
     public SqlNode visitQuantifiedComparison(QuantifiedComparison node) {
         boolean any = node.quantifier() == Quantifier.ANY;
-        SqlOperator operator = switch (node.operator()) {
+        SqlOperator operator = switch (Objects.requireNonNull(ComparisonOperator.of(node.operator()))) {
             case EQUAL -> any ? SqlStdOperatorTable.SOME_EQ : SqlStdOperatorTable.ALL_EQ;
             case NOT_EQUAL -> any ? SqlStdOperatorTable.SOME_NE : SqlStdOperatorTable.ALL_NE;
             case LESS -> any ? SqlStdOperatorTable.SOME_LT : SqlStdOperatorTable.ALL_LT;
@@ -326,17 +323,52 @@ final class ExpressionToSql implements ExpressionVisitor<SqlNode> {
     }
 
     @Override
-    public SqlNode visitTrim(Trim node) {
-        return functions.trim(node);
+    public SqlNode visitUnaryExpression(UnaryExpression node) {
+        SqlOperator operator = switch (node.operator()) {
+            case "+" -> SqlStdOperatorTable.UNARY_PLUS;
+            case "-" -> SqlStdOperatorTable.UNARY_MINUS;
+            default -> throw StatementErrors.unsupported("operator " + node.operator(), node);
+        };
+        return call(operator, node, node.operand());
     }
 
     @Override
-    public SqlNode visitUnaryExpression(UnaryExpression node) {
-        SqlOperator operator = switch (node.operator()) {
-            case PLUS -> SqlStdOperatorTable.UNARY_PLUS;
-            case MINUS -> SqlStdOperatorTable.UNARY_MINUS;
-            case NOT -> SqlStdOperatorTable.NOT;
-        };
-        return call(operator, node, node.operand());
+    public SqlNode visitNot(Not node) {
+        return call(SqlStdOperatorTable.NOT, node, node.operand());
+    }
+
+    @Override
+    public SqlNode visitArrayComparison(ArrayComparison node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitSubscript(Subscript node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitSlice(Slice node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitArraySubquery(ArraySubquery node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitWholeRow(WholeRow node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitNamedArgument(NamedArgument node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
+    }
+
+    @Override
+    public SqlNode visitFieldSelection(FieldSelection node) {
+        throw StatementErrors.unsupported(SqlPrinter.print(node), node);
     }
 }

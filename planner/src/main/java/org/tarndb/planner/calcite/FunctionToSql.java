@@ -1,6 +1,7 @@
 package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -20,11 +21,10 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.Extract;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.FunctionCall.NullTreatment;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.parser.ast.expression.SpecialValue;
-import org.tarndb.parser.ast.expression.Trim;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.Window.WindowName;
 import org.tarndb.parser.ast.expression.Window.WindowSpecification;
@@ -72,6 +72,18 @@ final class FunctionToSql {
 
     SqlNode function(FunctionCall node) {
         SqlParserPos pos = SqlNodes.position(node);
+        String name = node.name().toString();
+        if (name.equals("extract")) {
+            return extract(node);
+        }
+        if (name.equals("btrim")) {
+            return call("trim", pos, arguments(node, pos));
+        }
+        if (name.equals("position") || name.equals("timezone")) {
+            List<SqlNode> swapped = arguments(node, pos);
+            Collections.reverse(swapped);
+            return call(name.equals("position") ? name : Operators.AT_TIME_ZONE, pos, swapped);
+        }
         SqlNode call = operator(SqlNodes.identifier(node.name()))
                 .createCall(
                         node.distinct() ? SqlSelectKeyword.DISTINCT.symbol(pos) : null,
@@ -145,28 +157,16 @@ final class FunctionToSql {
         return new TypedLiteral(LiteralToSql.text(name.toUpperCase(Locale.ROOT))).toSql(pos);
     }
 
-    SqlNode extract(Extract node) {
+    SqlNode extract(FunctionCall node) {
         SqlParserPos pos = SqlNodes.position(node);
-        String field = node.field().toUpperCase(Locale.ROOT);
+        String field = ((StringLiteral) node.arguments().get(0)).value().toUpperCase(Locale.ROOT);
         boolean fractional = field.equals("SECOND") || field.equals("EPOCH");
         return call(
                 fractional ? Operators.EXTRACT_SECONDS : Operators.EXTRACT,
                 pos,
-                List.of(field(field, pos), expressions.translate(node.source())));
-    }
-
-    SqlNode trim(Trim node) {
-        String name = switch (node.side()) {
-            case BOTH -> "trim";
-            case LEADING -> "ltrim";
-            case TRAILING -> "rtrim";
-        };
-        List<SqlNode> arguments = new ArrayList<>();
-        arguments.add(expressions.translate(node.source()));
-        if (node.characters() != null) {
-            arguments.add(expressions.translate(node.characters()));
-        }
-        return call(name, SqlNodes.position(node), arguments);
+                List.of(
+                        field(field, pos),
+                        expressions.translate(node.arguments().get(1))));
     }
 
     SqlNode specialValue(SpecialValue node) {

@@ -90,6 +90,7 @@ final class IndexExpressionCache {
                 Position.NONE);
         return new Select(
                 false,
+                List.of(),
                 parts,
                 List.of(new NamedTable(name, null, null, Position.NONE)),
                 predicate == null ? null : parser.parseExpression(predicate),

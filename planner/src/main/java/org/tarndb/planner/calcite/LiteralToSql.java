@@ -1,17 +1,14 @@
 package org.tarndb.planner.calcite;
 
 import java.math.BigDecimal;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.expression.Literal.DateTimeKind;
-import org.tarndb.planner.analyzer.IntervalParser;
 import org.tarndb.planner.analyzer.LiteralBinder;
 import org.tarndb.planner.calcite.operator.TypedLiteral;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -19,8 +16,6 @@ import org.tarndb.storage.type.SqlType;
  * {@link TypedLiteral}.
  */
 final class LiteralToSql {
-    /** Matches a trailing UTC offset, which implies WITH TIME ZONE (ISO/IEC 9075-2, subclause 5.3). */
-    private static final Pattern ZONED = Pattern.compile(".*:\\d{2}(\\.\\d+)? ?([+-]\\d{1,2}:\\d{2}|Z)");
 
     private LiteralToSql() {}
 
@@ -32,10 +27,12 @@ final class LiteralToSql {
         if (literal instanceof Literal.BooleanLiteral bool) {
             return SqlLiteral.createBoolean(bool.value(), pos);
         }
-        if (literal instanceof Literal.ExactNumber number) {
+        if (literal instanceof Literal.ExactNumber number
+                && (number.integer()
+                        || (number.value().scale() > 0 && number.value().scale() <= SqlType.MAX_DECIMAL_PRECISION))) {
             return exact(number, pos);
         }
-        return new TypedLiteral(bind(literal)).toSql(pos);
+        return new TypedLiteral(Objects.requireNonNull(LiteralBinder.bind(literal))).toSql(pos);
     }
 
     private static SqlNode exact(Literal.ExactNumber number, SqlParserPos pos) {
@@ -52,32 +49,7 @@ final class LiteralToSql {
         return SqlLiteral.createExactNumeric(value.toPlainString(), pos);
     }
 
-    static org.tarndb.planner.expr.Literal bind(Literal literal) {
-        org.tarndb.planner.expr.Literal bound = LiteralBinder.bind(literal);
-        if (bound != null) {
-            return bound;
-        }
-        // The analyzer does not bind zoned or malformed datetime literals. The cast parses or rejects them.
-        if (literal instanceof Literal.DateTimeLiteral dateTime) {
-            SqlType type = type(dateTime);
-            return new org.tarndb.planner.expr.Literal(type, Casts.cast(dateTime.text(), SqlType.VARCHAR, type));
-        }
-        return IntervalParser.bind((Literal.IntervalLiteral) literal);
-    }
-
     static org.tarndb.planner.expr.Literal text(String value) {
         return new org.tarndb.planner.expr.Literal(SqlType.VARCHAR, value);
-    }
-
-    private static SqlType type(Literal.DateTimeLiteral literal) {
-        if (literal.kind() == DateTimeKind.DATE) {
-            return SqlType.DATE;
-        }
-        if (literal.kind() == DateTimeKind.TIME) {
-            return LiteralBinder.TIME;
-        }
-        return literal.withTimeZone() || ZONED.matcher(literal.text()).matches()
-                ? SqlType.TIMESTAMP_TZ
-                : SqlType.TIMESTAMP;
     }
 }

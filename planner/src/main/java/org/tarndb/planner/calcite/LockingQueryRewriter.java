@@ -62,6 +62,7 @@ final class LockingQueryRewriter {
         }
         return new Select(
                 false,
+                List.of(),
                 items,
                 select.from().stream().map(this::reference).toList(),
                 select.where(),

@@ -24,7 +24,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.query.ExplicitTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
@@ -68,11 +67,6 @@ final class QueryToSql implements QueryVisitor<SqlNode> {
 
     SqlNode query(Query query) {
         return query.accept(this);
-    }
-
-    @Override
-    public SqlNode visitExplicitTable(ExplicitTable node) {
-        return SqlStdOperatorTable.EXPLICIT_TABLE.createCall(SqlNodes.position(node), SqlNodes.identifier(node.name()));
     }
 
     @Override

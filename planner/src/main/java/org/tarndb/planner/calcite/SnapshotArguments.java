@@ -3,10 +3,12 @@ package org.tarndb.planner.calcite;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.util.List;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.planner.analyzer.LiteralBinder;
 import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.SnapshotSource;
@@ -72,7 +74,7 @@ final class SnapshotArguments {
         if (version instanceof Literal.ExactNumber number) {
             return SnapshotSource.of(location, new VersionSelector.Number(number(number)));
         }
-        if (version instanceof Literal.DateTimeLiteral time) {
+        if (version instanceof Cast time) {
             return timestamp(location, time);
         }
         throw invalid("version of snapshot(...) must be a number, a timestamp or a tag name", version);
@@ -87,12 +89,12 @@ final class SnapshotArguments {
         return version;
     }
 
-    private static SnapshotSource timestamp(SnapshotLocation location, Literal.DateTimeLiteral literal) {
-        org.tarndb.planner.expr.Literal time = LiteralToSql.bind(literal);
-        if (time.value() instanceof OffsetDateTime timestamp) {
+    private static SnapshotSource timestamp(SnapshotLocation location, Cast literal) {
+        org.tarndb.planner.expr.Literal time = LiteralBinder.bindTyped(literal);
+        if (time != null && time.value() instanceof OffsetDateTime timestamp) {
             return SnapshotSource.of(location, new VersionSelector.At(timestamp.toInstant()));
         }
-        if (time.type().kind() == TypeKind.TIMESTAMP && time.value() instanceof Long micros) {
+        if (time != null && time.type().kind() == TypeKind.TIMESTAMP && time.value() instanceof Long micros) {
             return SnapshotSource.at(location, Values.toLocalDateTime(micros));
         }
         throw invalid("time of snapshot(...) must be a TIMESTAMP literal", literal);

@@ -148,6 +148,7 @@ public final class RowExpressionBinder {
                 position);
         return new Select(
                 false,
+                List.of(),
                 List.of(new SelectItem.SelectExpression(node, null, position)),
                 List.of(new NamedTable(name, null, null, position)),
                 null,

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.error.ErrorCode;
@@ -95,10 +96,7 @@ public final class SqlEngine implements AutoCloseable {
         try {
             return cache.add(new ParsedStatement(sql, schema, parser.parse(sql)));
         } catch (ParseException e) {
-            throw new TarnException(ErrorCode.SYNTAX_ERROR, e.primaryMessage(), e)
-                    .withDetail(e.detail())
-                    .withHint(e.hint())
-                    .withPosition(e.line(), e.column());
+            throw StatementErrors.from(e);
         }
     }
 

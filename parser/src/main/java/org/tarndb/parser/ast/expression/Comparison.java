@@ -26,6 +26,16 @@ public record Comparison(ComparisonOperator operator, Expression left, Expressio
             this.symbol = symbol;
         }
 
+        /** Returns the operator with a symbol, or null if the symbol is not a comparison. */
+        public static @Nullable ComparisonOperator of(String symbol) {
+            for (ComparisonOperator operator : values()) {
+                if (operator.symbol.equals(symbol)) {
+                    return operator;
+                }
+            }
+            return null;
+        }
+
         public String symbol() {
             return symbol;
         }

@@ -5,8 +5,9 @@ import org.tarndb.parser.ast.Node;
 
 /** A value expression or a predicate. */
 public sealed interface Expression extends Node
-        permits ArrayConstructor,
-                AtTimeZone,
+        permits ArrayComparison,
+                ArrayConstructor,
+                ArraySubquery,
                 Between,
                 BinaryExpression,
                 CaseExpression,
@@ -15,7 +16,7 @@ public sealed interface Expression extends Node
                 Comparison,
                 DefaultValue,
                 Exists,
-                Extract,
+                FieldSelection,
                 FunctionCall,
                 InList,
                 InQuery,
@@ -25,14 +26,17 @@ public sealed interface Expression extends Node
                 Like,
                 Literal,
                 LogicalExpression,
-                NextValue,
+                NamedArgument,
+                Not,
                 Parameter,
                 QuantifiedComparison,
                 RowConstructor,
                 ScalarSubquery,
+                Slice,
                 SpecialValue,
-                Trim,
-                UnaryExpression {
+                Subscript,
+                UnaryExpression,
+                WholeRow {
 
     <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor);
 }

@@ -4,9 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A visitor with one method for each kind of {@link Expression}. */
 public interface ExpressionVisitor<R extends @Nullable Object> {
+    R visitArrayComparison(ArrayComparison node);
+
     R visitArrayConstructor(ArrayConstructor node);
 
-    R visitAtTimeZone(AtTimeZone node);
+    R visitArraySubquery(ArraySubquery node);
 
     R visitBetween(Between node);
 
@@ -24,7 +26,7 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitExists(Exists node);
 
-    R visitExtract(Extract node);
+    R visitFieldSelection(FieldSelection node);
 
     R visitFunctionCall(FunctionCall node);
 
@@ -44,7 +46,9 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitLogicalExpression(LogicalExpression node);
 
-    R visitNextValue(NextValue node);
+    R visitNamedArgument(NamedArgument node);
+
+    R visitNot(Not node);
 
     R visitParameter(Parameter node);
 
@@ -54,9 +58,13 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitScalarSubquery(ScalarSubquery node);
 
+    R visitSlice(Slice node);
+
     R visitSpecialValue(SpecialValue node);
 
-    R visitTrim(Trim node);
+    R visitSubscript(Subscript node);
 
     R visitUnaryExpression(UnaryExpression node);
+
+    R visitWholeRow(WholeRow node);
 }

@@ -10,8 +10,8 @@ import org.tarndb.parser.ast.query.SortItem;
 /**
  * A call to a scalar, aggregate or window function.
  *
- * <p>The keyword forms of SUBSTRING, POSITION and OVERLAY become ordinary calls. For example, {@code SUBSTRING(s FROM a
- * FOR n)} becomes {@code substring(s, a, n)}.
+ * <p>Keyword syntax such as EXTRACT, TRIM and AT TIME ZONE becomes an ordinary call, as in PostgreSQL. For example,
+ * {@code SUBSTRING(s FROM a FOR n)} becomes {@code substring(s, a, n)}.
  *
  * @param star whether the argument is {@code *}, as in {@code count(*)}
  * @param orderBy the ORDER BY inside an aggregate's parentheses

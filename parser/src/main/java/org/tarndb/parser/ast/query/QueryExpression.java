@@ -35,9 +35,13 @@ public record QueryExpression(
         }
     }
 
-    /** A common table expression: {@code name [(columns)] AS (query)}. */
-    public record CommonTable(Identifier name, List<Identifier> columns, Query query, Position position)
-            implements Node {
+    /** A common table expression: {@code name [(columns)] AS [[NOT] MATERIALIZED] (query)}. */
+    public record CommonTable(
+            Identifier name,
+            List<Identifier> columns,
+            @Nullable Boolean materialized,
+            Query query,
+            Position position) implements Node {
         public CommonTable {
             columns = List.copyOf(columns);
         }

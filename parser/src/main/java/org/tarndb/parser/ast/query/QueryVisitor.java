@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A visitor with one method for each kind of {@link Query}. */
 public interface QueryVisitor<R extends @Nullable Object> {
-    R visitExplicitTable(ExplicitTable node);
 
     R visitQueryExpression(QueryExpression node);
 

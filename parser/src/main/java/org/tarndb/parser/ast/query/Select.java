@@ -11,10 +11,12 @@ import org.tarndb.parser.ast.expression.Window.WindowSpecification;
 /**
  * A SELECT block. ORDER BY and LIMIT belong to an enclosing {@link QueryExpression}.
  *
+ * @param distinct whether DISTINCT is specified without ON
  * @param from the comma-separated FROM items, or an empty list if there is no FROM clause
  */
 public record Select(
         boolean distinct,
+        List<Expression> distinctOn,
         List<SelectItem> items,
         List<TableReference> from,
         @Nullable Expression where,
@@ -25,9 +27,16 @@ public record Select(
         Position position)
         implements Query {
     public Select {
+        distinctOn = List.copyOf(distinctOn);
         items = List.copyOf(items);
         from = List.copyOf(from);
         windows = List.copyOf(windows);
+    }
+
+    /** Creates {@code SELECT * FROM table}. */
+    public static Select allFrom(TableReference table) {
+        List<SelectItem> all = List.of(new SelectItem.AllColumns(null, table.position()));
+        return new Select(false, List.of(), all, List.of(table), null, null, null, List.of(), null, table.position());
     }
 
     @Override

@@ -3,8 +3,9 @@ package org.tarndb.parser.ast.statement;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
-/** {@code EXPLAIN [ANALYZE] statement}. */
-public record Explain(boolean analyze, Statement statement, Position position) implements Statement {
+/** {@code EXPLAIN [(options)] statement}. Options that have no effect in Tarn are not recorded. */
+public record Explain(boolean analyze, boolean costs, boolean timing, Statement statement, Position position)
+        implements Statement {
 
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {

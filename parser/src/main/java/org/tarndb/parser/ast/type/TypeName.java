@@ -1,43 +1,41 @@
 package org.tarndb.parser.ast.type;
 
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 
 /**
- * A data type name with synonyms resolved. For example, INT becomes INTEGER and TEXT becomes VARCHAR.
+ * A data type name. The parser does not check that the type exists.
  *
- * @param precision the decimal precision, string length or number of fractional second digits, or null if omitted
- * @param scale the decimal scale, or null if omitted
- * @param withTimeZone whether WITH TIME ZONE is specified
- * @param interval the qualifier of an INTERVAL type, or null
+ * @param name the name; standard spellings are replaced with PostgreSQL's internal names, so INTEGER becomes int4
+ * @param modifiers the length, or the precision and scale
+ * @param interval the fields of an INTERVAL type, or null
+ * @param array whether the type is an array of the named type
  */
 public record TypeName(
-        Kind kind,
-        @Nullable Integer precision,
-        @Nullable Integer scale,
-        boolean withTimeZone,
+        QualifiedName name,
+        List<Integer> modifiers,
         @Nullable IntervalQualifier interval,
+        boolean array,
         Position position)
         implements Node {
+    public TypeName {
+        modifiers = List.copyOf(modifiers);
+    }
 
-    public enum Kind {
-        BOOLEAN,
-        TINYINT,
-        SMALLINT,
-        INTEGER,
-        BIGINT,
-        REAL,
-        DOUBLE,
-        DECIMAL,
-        CHAR,
-        VARCHAR,
-        BINARY,
-        VARBINARY,
-        DATE,
-        TIME,
-        TIMESTAMP,
-        INTERVAL,
-        UUID
+    /** Creates the name of a built-in type without modifiers. */
+    public static TypeName of(String name, Position position) {
+        return new TypeName(QualifiedName.of(new Identifier(name, false, position)), List.of(), null, false, position);
+    }
+
+    /** Returns the name with any interval fields, such as {@code int4} or {@code interval day to second}. */
+    public String builtinName() {
+        return interval == null
+                ? name.toString()
+                : name + " " + interval.toString().toLowerCase(Locale.ROOT);
     }
 }

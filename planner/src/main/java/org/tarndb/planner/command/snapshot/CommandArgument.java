@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
@@ -58,7 +59,7 @@ record CommandArgument(
         if (node instanceof Parameter placeholder) {
             return new CommandArgument(description, SqlType.INTERVAL_DAY_TIME, null, placeholder.index());
         }
-        if (node instanceof Literal.IntervalLiteral interval) {
+        if (node instanceof Cast interval && IntervalParser.isLiteral(interval)) {
             org.tarndb.planner.expr.Literal value = IntervalParser.bind(interval);
             return new CommandArgument(
                     description, SqlType.INTERVAL_DAY_TIME, micros(description, value.type(), value.value()), -1);

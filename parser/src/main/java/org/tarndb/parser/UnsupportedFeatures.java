@@ -1,0 +1,110 @@
+package org.tarndb.parser;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.grammar.TarnLexer;
+
+/**
+ * The PostgreSQL syntax that Tarn does not implement. It is recognized by word patterns after the grammar has rejected
+ * a statement, so that the error can name the feature.
+ */
+final class UnsupportedFeatures {
+    /** The number of tokens to examine on each side of the error. */
+    private static final int CONTEXT_TOKENS = 12;
+
+    private static final String OBJECTS =
+            "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|DOMAIN|EVENT TRIGGER"
+                    + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|FUNCTION|GROUP|LANGUAGE|LARGE OBJECT"
+                    + "|MATERIALIZED VIEW|OPERATOR|OWNED|POLICY|PROCEDURE|ROLE|ROUTINE|RULE|SERVER|STATISTICS"
+                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER)";
+
+    /** Patterns for the start of a statement. */
+    private static final List<Feature> STATEMENTS = List.of(
+            new Feature(
+                    "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:CONSTRAINT |TRUSTED |PROCEDURAL )*" + OBJECTS,
+                    "$1 $2"),
+            new Feature(
+                    "(CALL|CLOSE|CLUSTER|DEALLOCATE|DECLARE|DISCARD|DO|EXECUTE|FETCH|GRANT|LISTEN|LOAD|LOCK|MOVE)",
+                    "$1"),
+            new Feature(
+                    "(NOTIFY|PREPARE TRANSACTION|PREPARE|REASSIGN OWNED|REVOKE|SECURITY LABEL|UNLISTEN|VACUUM)", "$1"),
+            new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
+            new Feature(
+                    "(SET ROLE|SET SESSION AUTHORIZATION|SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
+            new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS \\(", "a composite type"),
+            new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
+
+    /** Patterns that must include the rejected token. */
+    private static final List<Feature> CLAUSES = List.of(
+            new Feature("INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
+            new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
+            new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
+            new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
+            new Feature("((?:ENABLE|DISABLE) (?:TRIGGER|RULE)|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),
+            new Feature("(TABLESAMPLE|VARIADIC|SYSTEM_USER|COLLATION FOR|WHERE CURRENT OF|WITHOUT OVERLAPS)", "$1"),
+            new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
+            new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
+            new Feature("ROWS FROM \\(", "ROWS FROM"),
+            new Feature("IS (?:NOT )?(JSON|DOCUMENT)( \\S+)?", "IS $1"),
+            new Feature("(JSON_(?:ARRAY|ARRAYAGG|EXISTS|OBJECT|OBJECTAGG|QUERY|SERIALIZE|TABLE|VALUE)) \\( .*", "$1"),
+            new Feature("(XML[A-Z]+) \\( .*", "$1"),
+            new Feature("@ \\? \\S+", "jsonpath"),
+            new Feature("ARRAY \\[ \\[", "a multidimensional array"),
+            new Feature("\\) \\. \\*", "expanding a row with .*"),
+            new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"),
+            new Feature("\\w+_RECORD(SET)? \\( .*", "a column definition list"),
+            new Feature(
+                    "AS ((NOT )?MATERIALIZED )?\\( (INSERT|UPDATE|DELETE|MERGE)", "a data-modifying statement in WITH"),
+            new Feature("INTO (\\S+ ){1,5}FROM", "SELECT INTO"));
+
+    /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */
+    private record Feature(Pattern pattern, String name) {
+        Feature(String words, String name) {
+            this(Pattern.compile(" (?:" + words + ") "), name);
+        }
+
+        /** Returns the name if a match includes the character at {@code offset}. */
+        @Nullable
+        String match(String text, int offset) {
+            return pattern.matcher(text)
+                    .results()
+                    .filter(match -> match.start() <= offset && offset < match.end())
+                    .map(match -> pattern.matcher(match.group()).replaceFirst(name))
+                    .findFirst()
+                    .orElse(null);
+        }
+    }
+
+    private UnsupportedFeatures() {}
+
+    /** Returns the feature that explains a syntax error at a token, or null. */
+    static @Nullable String find(List<Token> tokens, int error) {
+        String statement = find(STATEMENTS, " " + words(tokens, 0, CONTEXT_TOKENS), 0);
+        String before = " " + words(tokens, Math.max(0, error - CONTEXT_TOKENS), error);
+        return statement != null
+                ? statement
+                : find(CLAUSES, before + words(tokens, error, error + CONTEXT_TOKENS), before.length());
+    }
+
+    private static @Nullable String find(List<Feature> features, String text, int offset) {
+        return features.stream()
+                .map(feature -> feature.match(text, offset))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static String words(List<Token> tokens, int from, int to) {
+        StringBuilder words = new StringBuilder();
+        for (Token token : tokens.subList(from, Math.min(to, tokens.size()))) {
+            String text = token.getText();
+            boolean quoted = token.getType() == TarnLexer.STRING || text.endsWith("\"") || text.endsWith("'");
+            words.append(quoted ? "quoted" : text.toUpperCase(Locale.ROOT)).append(' ');
+        }
+        return words.toString();
+    }
+}

@@ -1,0 +1,13 @@
+package org.tarndb.parser.ast.expression;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+
+/** {@code name => value} in a function call. Named arguments follow all positional ones. */
+public record NamedArgument(Identifier name, Expression value, Position position) implements Expression {
+    @Override
+    public <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor) {
+        return visitor.visitNamedArgument(this);
+    }
+}

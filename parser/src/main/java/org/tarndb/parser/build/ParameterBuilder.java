@@ -1,0 +1,55 @@
+package org.tarndb.parser.build;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnParser.ParameterContext;
+
+/** Builder for parameters. A statement uses either {@code ?} markers, numbered in textual order, or {@code $n}. */
+final class ParameterBuilder {
+    /** PostgreSQL's limit. It prevents a short statement from declaring a huge parameter list. */
+    private static final int MAX_NUMBER = 65_535;
+
+    private final SourceText source;
+    private final Map<ParseTree, Integer> markers = new HashMap<>();
+    private boolean scanned;
+
+    ParameterBuilder(SourceText source) {
+        this.source = source;
+    }
+
+    Parameter parameter(ParameterContext context) {
+        if (!scanned) {
+            ParseTree root = context;
+            while (root.getParent() != null) {
+                root = root.getParent();
+            }
+            numberMarkers(root);
+            scanned = true;
+        }
+        Integer index = markers.get(context);
+        return new Parameter(index != null ? index : number(context) - 1, source.position(context));
+    }
+
+    private void numberMarkers(ParseTree tree) {
+        if (tree instanceof ParameterContext parameter && parameter.QUESTION() != null) {
+            markers.put(tree, markers.size());
+        }
+        for (int i = 0; i < tree.getChildCount(); i++) {
+            numberMarkers(tree.getChild(i));
+        }
+    }
+
+    private int number(ParameterContext context) {
+        if (!markers.isEmpty()) {
+            throw source.error(context, "cannot mix ? and $n parameters", null);
+        }
+        double number = Double.parseDouble(context.getText().substring(1));
+        if (number < 1 || number > MAX_NUMBER) {
+            throw ParseException.of("42P02", source.position(context), "there is no parameter " + context.getText());
+        }
+        return (int) number;
+    }
+}
