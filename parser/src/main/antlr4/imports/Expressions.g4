@@ -19,7 +19,7 @@ operation
     | (AND | OR) operand                                              # logicalOperation
     | (IS NOT? NULL_ | ISNULL | NOTNULL)                              # nullTest
     | IS NOT? truth=(TRUE_ | FALSE_ | UNKNOWN)                        # truthTest
-    | IS NOT? form=IDENTIFIER? NORMALIZED                             # normalizedTest
+    | IS NOT? form=(NFC | NFD | NFKC | NFKD)? NORMALIZED              # normalizedTest
     | IS NOT? DISTINCT FROM operand                                   # distinctTest
     | NOT? BETWEEN (SYMMETRIC | ASYMMETRIC)? value AND operand        # betweenTest
     | NOT? IN (subquery | LPAREN expressionList RPAREN)               # inTest

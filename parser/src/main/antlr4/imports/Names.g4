@@ -58,7 +58,7 @@ nonReserved
 // Words that cannot name an ordinary function or type, because they have their own syntax.
 columnWord
     : BETWEEN | BIT | CHAR | CHARACTER | EXISTS | EXTRACT | INTERVAL | NATIONAL | NCHAR | OVERLAY | POSITION
-    | PRECISION | ROW | SUBSTRING | TIME | TIMESTAMP | TRIM | VALUES
+    | PRECISION | ROW | SUBSTRING | TIME | TIMESTAMP | TRIM | VALUES | NFC | NFD | NFKC | NFKD
     ;
 
 ordinaryWord

@@ -65,7 +65,7 @@ class LocaleTest {
                 List.of("01:02:03.000000004", "00:00:00"),
                 column(connection, "SELECT CAST(at AS VARCHAR(20)) FROM titles ORDER BY id"));
         assertEquals(
-                List.of("-1-06"), column(connection, "VALUES (CAST(INTERVAL -'1-06' YEAR TO MONTH AS VARCHAR(20)))"));
+                List.of("-1-06"), column(connection, "VALUES (CAST(INTERVAL '-1-06' YEAR TO MONTH AS VARCHAR(20)))"));
         assertEquals(
                 List.of("3 04:05:06.000007"),
                 column(connection, "VALUES (CAST(INTERVAL '3 04:05:06.000007' DAY TO SECOND AS VARCHAR(20)))"));

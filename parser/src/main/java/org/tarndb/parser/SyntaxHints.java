@@ -79,9 +79,7 @@ final class SyntaxHints {
 
     /** Recognizes common syntax of other SQL dialects. */
     private @Nullable String dialectHint() {
-        if (follows(TarnLexer.INDEX, "CONCURRENTLY") && tokens.get(0).getType() != TarnLexer.DROP) {
-            return "Remove CONCURRENTLY and add ONLINE at the end of the statement.";
-        }
+
         return follows(TarnLexer.SELECT, "TOP") ? "Use LIMIT instead of TOP." : null;
     }
 

@@ -54,7 +54,7 @@ class LiteralTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             1.5e3                              # 1500E0
             -0x1_F                             # -31
             E'a\\'\\x41\\303\\251\\U00000042'  # 'a''AéB'

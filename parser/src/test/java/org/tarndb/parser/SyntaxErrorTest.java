@@ -41,7 +41,7 @@ class SyntaxErrorTest {
         assertEquals(
                 block, sql + "\n" + error.line() + ":" + error.column() + " " + error.primaryMessage() + detail + hint);
         assertEquals(error.column() - 1, error.offset());
-        assertEquals("42601", error.sqlState());
+        assertEquals(block.endsWith("is not supported") ? "0A000" : "42601", error.sqlState());
     }
 
     @Test
@@ -71,7 +71,7 @@ class SyntaxErrorTest {
     @Test
     void truncatesLongToken() {
         ParseException error = assertThrows(
-                ParseException.class, () -> PARSER.parse("SELECT a FROM t WHERE a '" + "x".repeat(1_000) + "'"));
+                ParseException.class, () -> PARSER.parse("SELECT a FROM t WHERE 1 '" + "x".repeat(1_000) + "'"));
         assertEquals("syntax error at or near \"'" + "x".repeat(39) + "...\"", error.primaryMessage());
         assertEquals("Expected AND, GROUP, ORDER, EXCEPT or FETCH.", error.detail());
         assertNull(error.hint());

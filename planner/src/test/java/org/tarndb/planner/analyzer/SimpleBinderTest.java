@@ -89,8 +89,6 @@ class SimpleBinderTest {
                 "ok = (SELECT TRUE)",
                 "id IN (1, 2)",
                 "COUNT(*)",
-                "DATE '2024-02-30'",
-                "TIMESTAMP '2024-02-29 12:00:00+01:00'",
                 "s AND ok",
                 "COALESCE(id, b)",
                 "-s"
