@@ -23,6 +23,7 @@ import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.TransactionState;
@@ -217,6 +218,11 @@ public final class Database implements AutoCloseable {
     /** Returns the manager of online index builds. */
     public IndexBuilds builds() {
         return runtime.builds;
+    }
+
+    /** Returns the counters of the sequences. */
+    public Sequences sequences() {
+        return runtime.context.sequences;
     }
 
     /** Returns the service that publishes table snapshots. */

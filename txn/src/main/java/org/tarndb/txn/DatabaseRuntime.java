@@ -160,6 +160,7 @@ final class DatabaseRuntime {
         try {
             builds.close();
             publications.close();
+            context.sequences.releaseBlocks();
             TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + name + "\" is closed");
             pipeline.close(reason);
             awaitPrepared();

@@ -24,6 +24,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -71,7 +72,7 @@ public final class DefaultSession implements Session {
     public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        ParsedStatement parsed = engine.parse(sql, schema());
+        ParsedStatement parsed = engine.parse(sql, SearchPath.of(schema()));
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
             return prepare(parsed, cancellation);

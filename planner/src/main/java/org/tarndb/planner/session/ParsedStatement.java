@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
@@ -16,26 +17,26 @@ import org.tarndb.txn.view.ReadView;
  */
 final class ParsedStatement {
     private final String sql;
-    private final String schema;
+    private final SearchPath path;
     private final Statement statement;
     private final List<@Nullable SqlType> parameterTypes;
     private volatile @Nullable PlannedStatement cachedPlan;
 
-    /** Creates an entry whose unqualified names resolve in {@code schema}. */
-    ParsedStatement(String sql, String schema, Statement statement) {
-        this(sql, schema, statement, List.of());
+    /** Creates an entry whose unqualified names resolve in {@code path}. */
+    ParsedStatement(String sql, SearchPath path, Statement statement) {
+        this(sql, path, statement, List.of());
     }
 
-    private ParsedStatement(String sql, String schema, Statement statement, List<@Nullable SqlType> parameterTypes) {
+    private ParsedStatement(String sql, SearchPath path, Statement statement, List<@Nullable SqlType> parameterTypes) {
         this.sql = sql;
-        this.schema = schema;
+        this.path = path;
         this.statement = statement;
         this.parameterTypes = Collections.unmodifiableList(parameterTypes);
     }
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
     ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
-        return new ParsedStatement(sql, schema, statement, types);
+        return new ParsedStatement(sql, path, statement, types);
     }
 
     /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
@@ -47,8 +48,8 @@ final class ParsedStatement {
         return sql;
     }
 
-    String schema() {
-        return schema;
+    SearchPath path() {
+        return path;
     }
 
     Statement statement() {

@@ -9,6 +9,7 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -88,13 +89,13 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Returns the cache entry for a statement, parsing it on a miss. */
-    ParsedStatement parse(String sql, String schema) {
-        ParsedStatement cached = cache.get(schema, sql, List.of());
+    ParsedStatement parse(String sql, SearchPath searchPath) {
+        ParsedStatement cached = cache.get(searchPath, sql, List.of());
         if (cached != null) {
             return cached;
         }
         try {
-            return cache.add(new ParsedStatement(sql, schema, parser.parse(sql)));
+            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql)));
         } catch (ParseException e) {
             throw StatementErrors.from(e);
         }
@@ -102,7 +103,7 @@ public final class SqlEngine implements AutoCloseable {
 
     /** Returns the cache entry for a statement with explicit parameter types. */
     ParsedStatement withParameterTypes(ParsedStatement parsed, List<@Nullable SqlType> types) {
-        ParsedStatement cached = cache.get(parsed.schema(), parsed.sql(), types);
+        ParsedStatement cached = cache.get(parsed.path(), parsed.sql(), types);
         return cached == null ? cache.add(parsed.withParameterTypes(types)) : cached;
     }
 
@@ -113,7 +114,7 @@ public final class SqlEngine implements AutoCloseable {
             return planned;
         }
         planned = PlannedStatement.of(
-                planner.plan(parsed.statement(), parsed.schema(), view, parsed.parameterTypes(), context), view);
+                planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context), view);
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (view.catalog() == database.confirmed().catalog()) {
             parsed.setPlan(planned);

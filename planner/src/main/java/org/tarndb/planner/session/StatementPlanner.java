@@ -28,6 +28,7 @@ import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
@@ -45,21 +46,22 @@ final class StatementPlanner {
     /**
      * Plans a statement.
      *
-     * @param schema the schema for unqualified names
+     * @param searchPath the schemas for unqualified names
      * @param view the source of the catalog and of table statistics
      * @param parameterTypes explicit parameter types; elements that are null or missing are inferred
      * @param versions the resolver for AS OF clauses and table snapshots
      */
     StatementPlan plan(
             Statement statement,
-            String schema,
+            SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
             VersionResolver versions) {
         if (statement instanceof Explain node) {
             ExplainPlan.requireSupported(node);
-            return new ExplainPlan(plan(node.statement(), schema, view, parameterTypes, versions));
+            return new ExplainPlan(plan(node.statement(), searchPath, view, parameterTypes, versions));
         }
+        String schema = searchPath.schemas().get(0);
         StatementPlan command = CommandPlanner.plan(statement, schema);
         if (command == null) {
             command = DdlPlanner.plan(statement, schema);
@@ -71,7 +73,7 @@ final class StatementPlanner {
             return command;
         }
         if (statement instanceof CreateTableAs node) {
-            return planCreateTableAs(node, schema, view, parameterTypes, versions);
+            return planCreateTableAs(node, searchPath, view, parameterTypes, versions);
         }
         rejectUnsupported(statement);
         if (statement instanceof QueryExpression query && !query.locks().isEmpty()) {
@@ -96,7 +98,7 @@ final class StatementPlanner {
 
     private StatementPlan planCreateTableAs(
             CreateTableAs node,
-            String schema,
+            SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
             VersionResolver versions) {
@@ -106,9 +108,9 @@ final class StatementPlanner {
         }
         return new CreateTableAsPlan(
                 node,
-                schema,
-                plan(query, schema, view, parameterTypes, versions).parameterTypes(),
-                (currentView, context) -> (QueryPlan) plan(query, schema, currentView, parameterTypes, context));
+                searchPath.schemas().get(0),
+                plan(query, searchPath, view, parameterTypes, versions).parameterTypes(),
+                (currentView, context) -> (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
     }
 
     /** Returns whether the statement is INSERT ... DEFAULT VALUES, which has no query to optimize. */

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests the plan cache under controlled thread interleavings. */
@@ -23,11 +24,11 @@ class PlanCacheInterleavingTest {
 
     /** Creates an entry. The syntax tree is a placeholder because it is not part of the cache key. */
     private static ParsedStatement statement(int number) {
-        return new ParsedStatement("SELECT " + number, "public", PARSED);
+        return new ParsedStatement("SELECT " + number, SearchPath.of("public"), PARSED);
     }
 
     private static ParsedStatement getOrAdd(PlanCache cache, int number) {
-        ParsedStatement found = cache.get("public", "SELECT " + number, List.of());
+        ParsedStatement found = cache.get(SearchPath.of("public"), "SELECT " + number, List.of());
         return found != null ? found : cache.add(statement(number));
     }
 

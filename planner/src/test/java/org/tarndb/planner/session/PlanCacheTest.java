@@ -13,6 +13,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
@@ -20,7 +21,7 @@ class PlanCacheTest {
     private static final List<@Nullable SqlType> NO_TYPES = List.of();
 
     private static ParsedStatement statement(String schema, String sql) {
-        return new ParsedStatement(sql, schema, new SqlParser().parse(sql));
+        return new ParsedStatement(sql, SearchPath.of(schema), new SqlParser().parse(sql));
     }
 
     @Test
@@ -28,9 +29,9 @@ class PlanCacheTest {
         PlanCache cache = new PlanCache(4);
         ParsedStatement inPublic = cache.add(statement("public", "SELECT * FROM t"));
         ParsedStatement inOther = cache.add(statement("other", "SELECT * FROM t"));
-        assertSame(inPublic, cache.get("public", "SELECT * FROM t", NO_TYPES));
-        assertSame(inOther, cache.get("other", "SELECT * FROM t", NO_TYPES));
-        assertNull(cache.get("public", "select * from t", NO_TYPES));
+        assertSame(inPublic, cache.get(SearchPath.of("public"), "SELECT * FROM t", NO_TYPES));
+        assertSame(inOther, cache.get(SearchPath.of("other"), "SELECT * FROM t", NO_TYPES));
+        assertNull(cache.get(SearchPath.of("public"), "select * from t", NO_TYPES));
     }
 
     @Test
@@ -39,9 +40,9 @@ class PlanCacheTest {
         ParsedStatement plain = cache.add(statement("public", "SELECT * FROM t WHERE a = ?"));
         List<@Nullable SqlType> types = Arrays.asList(null, SqlType.DOUBLE);
         ParsedStatement retyped = cache.add(plain.withParameterTypes(types));
-        assertSame(plain, cache.get("public", plain.sql(), NO_TYPES));
-        assertSame(retyped, cache.get("public", plain.sql(), Arrays.asList(null, SqlType.DOUBLE)));
-        assertNull(cache.get("public", plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
+        assertSame(plain, cache.get(SearchPath.of("public"), plain.sql(), NO_TYPES));
+        assertSame(retyped, cache.get(SearchPath.of("public"), plain.sql(), Arrays.asList(null, SqlType.DOUBLE)));
+        assertNull(cache.get(SearchPath.of("public"), plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
     }
 
     /** Preparing the same statement repeatedly must not replan it, even when its parameters need explicit types. */
@@ -80,7 +81,7 @@ class PlanCacheTest {
         Random random = new Random(7);
         for (int i = 0; i < 1000; i++) {
             String sql = "SAVEPOINT s" + random.nextInt(50);
-            if (cache.get("public", sql, NO_TYPES) == null) {
+            if (cache.get(SearchPath.of("public"), sql, NO_TYPES) == null) {
                 cache.add(statement("public", sql));
             }
             assertTrue(cache.size() <= 8, () -> cache.size() + " entries");
@@ -92,7 +93,7 @@ class PlanCacheTest {
         PlanCache cache = new PlanCache(8);
         ParsedStatement hot = cache.add(statement("public", "COMMIT"));
         for (int i = 0; i < 100; i++) {
-            assertSame(hot, Objects.requireNonNull(cache.get("public", "COMMIT", NO_TYPES)));
+            assertSame(hot, Objects.requireNonNull(cache.get(SearchPath.of("public"), "COMMIT", NO_TYPES)));
             cache.add(statement("public", "SAVEPOINT s" + i));
         }
     }

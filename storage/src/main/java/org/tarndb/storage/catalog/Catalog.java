@@ -24,10 +24,13 @@ public final class Catalog {
 
     public static final String DEFAULT_SCHEMA = "public";
     public static final String INFORMATION_SCHEMA = "information_schema";
+    /** The schema of the built-in functions and types. */
+    public static final String PG_CATALOG = "pg_catalog";
 
     private final SortedSet<String> schemas;
     private final Map<Long, TableDef> tablesById;
-    private final Map<TableName, TableDef> tablesByName;
+    private final Map<Long, SchemaObject> objectsById;
+    private final Map<TableName, SchemaObject> objectsByName;
     private final Map<TableName, IndexDef> indexesByName;
     private final Map<TableName, TableDef> tablesByConstraint;
     /** Incoming foreign keys by ID of the referenced table. */
@@ -36,28 +39,43 @@ public final class Catalog {
     private final long lastObjectId;
     private final SortedMap<String, String> properties;
     private final SortedMap<String, PublicationDef> publications;
+    private final Map<ObjectAddress, String> comments;
 
     Catalog(
             SortedSet<String> schemas,
-            Map<Long, TableDef> tablesById,
+            Map<Long, SchemaObject> objectsById,
             long lastObjectId,
             SortedMap<String, String> properties,
-            SortedMap<String, PublicationDef> publications) {
+            SortedMap<String, PublicationDef> publications,
+            Map<ObjectAddress, String> comments) {
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = Collections.unmodifiableSortedSet(schemas);
-        this.tablesById = Collections.unmodifiableMap(tablesById);
+        this.objectsById = Collections.unmodifiableMap(objectsById);
+        this.tablesById = new LinkedHashMap<>();
         this.lastObjectId = lastObjectId;
-        this.tablesByName = new LinkedHashMap<>();
+        this.objectsByName = new LinkedHashMap<>();
         this.indexesByName = new LinkedHashMap<>();
         this.tablesByConstraint = new LinkedHashMap<>();
         this.references = new LinkedHashMap<>();
-        tablesById.values().forEach(this::addToLookupMaps);
+        for (SchemaObject object : objectsById.values()) {
+            objectsByName.put(object.name(), object);
+            if (object instanceof TableDef table) {
+                addToLookupMaps(table);
+            }
+        }
+        this.comments = new LinkedHashMap<>(comments);
+        this.comments.keySet().removeIf(address -> !address.existsIn(this));
+    }
+
+    /** Returns whether a schema is built in. Such schemas are not among {@link #schemas()}. */
+    public static boolean isSystemSchema(String schema) {
+        return schema.equals(INFORMATION_SCHEMA) || schema.equals(PG_CATALOG);
     }
 
     private void addToLookupMaps(TableDef table) {
         String schema = table.name().schema();
-        tablesByName.put(table.name(), table);
+        tablesById.put(table.id(), table);
         if (table.hasPrimaryKey()) {
             tablesByConstraint.put(new TableName(schema, table.primaryKeyName()), table);
         }
@@ -84,7 +102,12 @@ public final class Catalog {
     /** Returns the catalog of a new database, which contains only the default schema. */
     public static Catalog empty() {
         return new Catalog(
-                new TreeSet<>(List.of(DEFAULT_SCHEMA)), new LinkedHashMap<>(), 0, new TreeMap<>(), new TreeMap<>());
+                new TreeSet<>(List.of(DEFAULT_SCHEMA)),
+                new LinkedHashMap<>(),
+                0,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                Map.of());
     }
 
     public SortedSet<String> schemas() {
@@ -93,7 +116,7 @@ public final class Catalog {
 
     /** Returns all tables in creation order. */
     public Collection<TableDef> tables() {
-        return tablesById.values();
+        return Collections.unmodifiableCollection(tablesById.values());
     }
 
     public @Nullable TableDef table(long id) {
@@ -101,7 +124,50 @@ public final class Catalog {
     }
 
     public @Nullable TableDef table(TableName name) {
-        return tablesByName.get(name);
+        return objectsByName.get(name) instanceof TableDef table ? table : null;
+    }
+
+    /** Returns all tables, views, sequences and types in creation order. */
+    public Collection<SchemaObject> objects() {
+        return objectsById.values();
+    }
+
+    /** Returns the objects of one class in creation order. */
+    public <T extends SchemaObject> List<T> objects(Class<T> type) {
+        return objects().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    public @Nullable SchemaObject object(long id) {
+        return objectsById.get(id);
+    }
+
+    public @Nullable SchemaObject object(TableName name) {
+        return objectsByName.get(name);
+    }
+
+    /** Returns the first sequence that a column owns, or null. */
+    public @Nullable SequenceDef sequenceOf(SchemaObject table, String column) {
+        ObjectAddress owner = ObjectAddress.column(table, column);
+        return objects(SequenceDef.class).stream()
+                .filter(sequence -> owner.equals(sequence.owner()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    public @Nullable String comment(ObjectAddress address) {
+        return comments.get(address);
+    }
+
+    /** Returns all comments. A comment disappears with its object. */
+    public Map<ObjectAddress, String> comments() {
+        return Collections.unmodifiableMap(comments);
+    }
+
+    /** Returns a copy with a comment set, or removed if the text is null. */
+    public Catalog withComment(ObjectAddress address, @Nullable String text) {
+        Map<ObjectAddress, String> changed = new LinkedHashMap<>(comments);
+        changed.compute(address, (key, old) -> text);
+        return new Catalog(schemas, objectsById, lastObjectId, properties, publications, changed);
     }
 
     /** Looks up an index by name. Index names are unique within a schema. */
@@ -142,7 +208,7 @@ public final class Catalog {
         } else {
             changed.put(name, value);
         }
-        return new Catalog(schemas, tablesById, lastObjectId, changed, publications);
+        return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments);
     }
 
     /** Returns the publications by name. */
@@ -154,45 +220,55 @@ public final class Catalog {
     public Catalog withPublication(PublicationDef publication) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
-        return new Catalog(schemas, tablesById, Math.max(lastObjectId, publication.id()), properties, changed);
+        return new Catalog(
+                schemas, objectsById, Math.max(lastObjectId, publication.id()), properties, changed, comments);
     }
 
     public Catalog withoutPublication(String name) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.remove(name);
-        return new Catalog(schemas, tablesById, lastObjectId, properties, changed);
+        return new Catalog(schemas, objectsById, lastObjectId, properties, changed, comments);
     }
 
     public Catalog withSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.add(schema);
-        return new Catalog(changed, new LinkedHashMap<>(tablesById), lastObjectId, properties, publications);
+        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments);
     }
 
     public Catalog withoutSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, new LinkedHashMap<>(tablesById), lastObjectId, properties, publications);
+        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments);
     }
 
     /** Returns a copy with the table added, replacing any with the same ID. */
     public Catalog withTable(TableDef table) {
-        Map<Long, TableDef> changed = new LinkedHashMap<>(tablesById);
-        changed.put(table.id(), table);
-        long highest = Math.max(lastObjectId, table.id());
+        long highest = table.id();
         for (IndexDef index : table.indexes()) {
             highest = Math.max(highest, index.id());
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             highest = Math.max(highest, key.id());
         }
-        return new Catalog(schemas, changed, highest, properties, publications);
+        return withObject(table, highest);
     }
 
-    public Catalog withoutTable(long tableId) {
-        Map<Long, TableDef> changed = new LinkedHashMap<>(tablesById);
-        changed.remove(tableId);
-        return new Catalog(schemas, changed, lastObjectId, properties, publications);
+    /** Returns a copy with a view, sequence or type added, replacing any with the same ID. */
+    public Catalog withObject(SchemaObject object) {
+        return withObject(object, object instanceof SequenceDef sequence ? sequence.counterId() : object.id());
+    }
+
+    private Catalog withObject(SchemaObject object, long highestId) {
+        Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
+        changed.put(object.id(), object);
+        return new Catalog(schemas, changed, Math.max(lastObjectId, highestId), properties, publications, comments);
+    }
+
+    public Catalog withoutObject(long id) {
+        Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
+        changed.remove(id);
+        return new Catalog(schemas, changed, lastObjectId, properties, publications, comments);
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */

@@ -3,6 +3,7 @@ package org.tarndb.storage.catalog;
 import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,7 +21,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /** Serialization of catalog objects for checkpoints and journal records. See docs/internals/file-format.md. */
 public final class CatalogCodec {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     private CatalogCodec() {}
 
@@ -29,11 +30,14 @@ public final class CatalogCodec {
         writer.putByte(VERSION).putVarint(catalog.lastObjectId());
         writer.putVarint(catalog.schemas().size());
         catalog.schemas().forEach(writer::putString);
-        writer.putVarint(catalog.tables().size());
-        catalog.tables().forEach(table -> writeTable(writer, table));
+        writer.putVarint(catalog.objects().size());
+        catalog.objects().forEach(object -> writeObject(writer, object));
         writeStringMap(writer, catalog.properties());
         writer.putVarint(catalog.publications().size());
         catalog.publications().values().forEach(publication -> writePublication(writer, publication));
+        writer.putVarint(catalog.comments().size());
+        catalog.comments()
+                .forEach((address, text) -> writeAddress(writer, address).putString(text));
         return writer.toBytes();
     }
 
@@ -50,19 +54,112 @@ public final class CatalogCodec {
         for (int i = reader.getCount(); i > 0; i--) {
             schemas.add(reader.getString());
         }
-        Map<Long, TableDef> tables = new LinkedHashMap<>();
-        for (int i = reader.getCount(); i > 0; i--) {
-            TableDef table = readTable(reader);
-            tables.put(table.id(), table);
-        }
+        Map<Long, SchemaObject> objects = new LinkedHashMap<>();
+        readList(reader, CatalogCodec::readObject).forEach(object -> objects.put(object.id(), object));
         SortedMap<String, String> properties = readStringMap(reader);
         SortedMap<String, PublicationDef> publications = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
             PublicationDef publication = readPublication(reader);
             publications.put(publication.name(), publication);
         }
+        Map<ObjectAddress, String> comments = new LinkedHashMap<>();
+        for (int i = reader.getCount(); i > 0; i--) {
+            comments.put(readAddress(reader), reader.getString());
+        }
         reader.requireEnd();
-        return new Catalog(schemas, tables, lastObjectId, properties, publications);
+        return new Catalog(schemas, objects, lastObjectId, properties, publications, comments);
+    }
+
+    public static void writeObject(ByteWriter writer, SchemaObject object) {
+        writer.putByte(object.kind().ordinal());
+        if (object instanceof TableDef table) {
+            writeTable(writer, table);
+        } else if (object instanceof ViewDef view) {
+            writeView(writer, view);
+        } else if (object instanceof SequenceDef sequence) {
+            writeSequence(writer, sequence);
+        } else {
+            throw new IllegalArgumentException("cannot encode " + object.describe());
+        }
+    }
+
+    public static SchemaObject readObject(ByteReader reader) {
+        ObjectKind kind = readConstant(reader, ObjectKind.values());
+        return switch (kind) {
+            case TABLE -> readTable(reader);
+            case VIEW -> readView(reader);
+            case SEQUENCE -> readSequence(reader);
+            default -> throw reader.corruptionError("unexpected object kind " + kind);
+        };
+    }
+
+    private static void writeView(ByteWriter writer, ViewDef view) {
+        writeName(writer.putVarint(view.id()), view.name());
+        writer.putVarint(view.columns().size());
+        view.columns().forEach(column -> writeColumn(writer, column));
+        writer.putString(view.sql()).putVarint(view.dependencies().size());
+        view.dependencies().forEach(address -> writeAddress(writer, address));
+    }
+
+    private static ViewDef readView(ByteReader reader) {
+        return new ViewDef(
+                reader.getVarint(),
+                readName(reader),
+                readList(reader, CatalogCodec::readColumn),
+                reader.getString(),
+                new LinkedHashSet<>(readList(reader, CatalogCodec::readAddress)));
+    }
+
+    private static void writeSequence(ByteWriter writer, SequenceDef sequence) {
+        writeName(writer.putVarint(sequence.id()), sequence.name());
+        SequenceOptions options = sequence.options();
+        writeType(writer, options.type());
+        writer.putLong(options.start())
+                .putLong(options.increment())
+                .putLong(options.min())
+                .putLong(options.max())
+                .putLong(options.cache())
+                .putBoolean(options.cycle());
+        ObjectAddress owner = sequence.owner();
+        writer.putBoolean(owner != null);
+        if (owner != null) {
+            writeAddress(writer, owner);
+        }
+        writer.putVarint(sequence.counterId()).putLong(sequence.initialValue());
+    }
+
+    private static SequenceDef readSequence(ByteReader reader) {
+        return new SequenceDef(
+                reader.getVarint(),
+                readName(reader),
+                new SequenceOptions(
+                        readType(reader),
+                        reader.getLong(),
+                        reader.getLong(),
+                        reader.getLong(),
+                        reader.getLong(),
+                        reader.getLong(),
+                        reader.getBoolean()),
+                reader.getBoolean() ? readAddress(reader) : null,
+                reader.getVarint(),
+                reader.getLong());
+    }
+
+    public static ByteWriter writeAddress(ByteWriter writer, ObjectAddress address) {
+        return writer.putByte(address.kind().ordinal()).putVarint(address.id()).putString(address.name());
+    }
+
+    public static ObjectAddress readAddress(ByteReader reader) {
+        return new ObjectAddress(readConstant(reader, ObjectKind.values()), reader.getVarint(), reader.getString());
+    }
+
+    private static <E extends Enum<E>> E readConstant(ByteReader reader, E[] constants) {
+        int ordinal = reader.getByte();
+        if (ordinal >= constants.length) {
+            throw reader.corruptionError(
+                    "unknown " + constants[0].getDeclaringClass().getSimpleName() + " " + ordinal);
+        }
+        return constants[ordinal];
     }
 
     public static void writeTable(ByteWriter writer, TableDef table) {
@@ -275,14 +372,14 @@ public final class CatalogCodec {
                 : new IndexColumn(reader.getInt(), reader.getBoolean(), reader.getBoolean());
     }
 
-    private static void writeOptional(ByteWriter writer, @Nullable String text) {
+    public static void writeOptional(ByteWriter writer, @Nullable String text) {
         writer.putBoolean(text != null);
         if (text != null) {
             writer.putString(text);
         }
     }
 
-    private static @Nullable String readOptional(ByteReader reader) {
+    public static @Nullable String readOptional(ByteReader reader) {
         return reader.getBoolean() ? reader.getString() : null;
     }
 
@@ -297,13 +394,15 @@ public final class CatalogCodec {
     public static void writeColumn(ByteWriter writer, ColumnDef column) {
         writeType(writer.putString(column.name()), column.type());
         writeOptional(writer.putBoolean(column.nullable()), column.defaultSql());
+        writer.putByte(column.generation().ordinal());
     }
 
     public static ColumnDef readColumn(ByteReader reader) {
         String name = reader.getString();
         SqlType type = readType(reader);
         boolean nullable = reader.getBoolean();
-        return new ColumnDef(name, type, nullable, readOptional(reader));
+        return new ColumnDef(
+                name, type, nullable, readOptional(reader), readConstant(reader, ColumnDef.Generation.values()));
     }
 
     /** Writes a nullable value in internal form, encoded as a single-column row. */

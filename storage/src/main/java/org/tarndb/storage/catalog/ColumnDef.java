@@ -6,27 +6,55 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A column definition.
  *
- * @param defaultSql the default expression as SQL text, or null if the column has no default
+ * @param defaultSql the SQL text of the default, of an identity column's {@code nextval} call, or of a generated
+ *     column's expression; null if there is none
  */
 public record ColumnDef(
         String name,
         SqlType type,
         boolean nullable,
-        @Nullable String defaultSql) {
+        @Nullable String defaultSql,
+        Generation generation) {
+    /** The GENERATED clause. Files store the ordinals. */
+    public enum Generation {
+        NONE,
+        IDENTITY_BY_DEFAULT,
+        IDENTITY_ALWAYS,
+        STORED
+    }
+
+    /** Creates a column without a GENERATED clause. */
+    public ColumnDef(String name, SqlType type, boolean nullable, @Nullable String defaultSql) {
+        this(name, type, nullable, defaultSql, Generation.NONE);
+    }
+
     public ColumnDef withName(String newName) {
-        return new ColumnDef(newName, type, nullable, defaultSql);
+        return new ColumnDef(newName, type, nullable, defaultSql, generation);
     }
 
     public ColumnDef withType(SqlType newType) {
-        return new ColumnDef(name, newType, nullable, defaultSql);
+        return new ColumnDef(name, newType, nullable, defaultSql, generation);
     }
 
     public ColumnDef withNullable(boolean newNullable) {
-        return new ColumnDef(name, type, newNullable, defaultSql);
+        return new ColumnDef(name, type, newNullable, defaultSql, generation);
     }
 
     /** Returns a copy with the default expression replaced, or removed if {@code sql} is null. */
     public ColumnDef withDefault(@Nullable String sql) {
-        return new ColumnDef(name, type, nullable, sql);
+        return new ColumnDef(name, type, nullable, sql, generation);
+    }
+
+    public ColumnDef withGeneration(Generation newGeneration) {
+        return new ColumnDef(name, type, nullable, defaultSql, newGeneration);
+    }
+
+    public boolean isIdentity() {
+        return generation == Generation.IDENTITY_ALWAYS || generation == Generation.IDENTITY_BY_DEFAULT;
+    }
+
+    /** Returns whether the value is computed from other columns whenever the row is written. */
+    public boolean isGenerated() {
+        return generation == Generation.STORED;
     }
 }

@@ -16,7 +16,7 @@ import org.tarndb.storage.codec.RowSchemas;
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
  * references.
  */
-public final class TableDef {
+public final class TableDef implements SchemaObject {
     private final long id;
     private final TableName name;
     private final List<ColumnDef> columns;
@@ -91,14 +91,22 @@ public final class TableDef {
                 primaryKey);
     }
 
+    @Override
+    public ObjectKind kind() {
+        return ObjectKind.TABLE;
+    }
+
+    @Override
     public long id() {
         return id;
     }
 
+    @Override
     public TableName name() {
         return name;
     }
 
+    @Override
     public List<ColumnDef> columns() {
         return columns;
     }
@@ -213,14 +221,14 @@ public final class TableDef {
         return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
     }
 
-    /** Returns the zero-based position of a column, or -1 if it does not exist. */
-    public int ordinalOf(String columnName) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).name().equals(columnName)) {
-                return i;
-            }
-        }
-        return -1;
+    /** Returns whether a primary key, unique, check or foreign key constraint has the name. */
+    public boolean hasConstraint(String constraint) {
+        return (hasPrimaryKey() && primaryKeyName.equals(constraint))
+                || indexes.stream()
+                        .anyMatch(index ->
+                                index.isUniqueConstraint() && index.name().equals(constraint))
+                || checks.stream().anyMatch(check -> check.name().equals(constraint))
+                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint));
     }
 
     public @Nullable IndexDef index(long indexId) {

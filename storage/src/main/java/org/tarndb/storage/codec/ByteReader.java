@@ -55,6 +55,14 @@ public final class ByteReader {
         return partOffset + position;
     }
 
+    public long getLong() {
+        long value = 0;
+        for (int i = 0; i < Long.BYTES; i++) {
+            value = (value << Byte.SIZE) | getByte();
+        }
+        return value;
+    }
+
     public boolean getBoolean() {
         int value = getByte();
         if (value > 1) {

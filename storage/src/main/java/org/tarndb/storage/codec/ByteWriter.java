@@ -46,6 +46,14 @@ public final class ByteWriter {
         return putByte(value ? 1 : 0);
     }
 
+    /** Appends a signed value as eight big-endian bytes. */
+    public ByteWriter putLong(long value) {
+        for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+            putByte((int) (value >>> shift) & 0xff);
+        }
+        return this;
+    }
+
     /** Writes a {@link Varint}. */
     public ByteWriter putVarint(long value) {
         if (part.length - length >= Varint.MAX_LONG_BYTES) {

@@ -1,6 +1,7 @@
 package org.tarndb.storage.version;
 
 import java.util.Arrays;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 
@@ -16,7 +17,16 @@ public final class DatabaseVersion {
     /** The CSN of the last row change in each table. */
     private final long[] rowsCsns;
 
-    private DatabaseVersion(long csn, Catalog catalog, long[] tableIds, TableVersion[] tables, long[] rowsCsns) {
+    private final Map<Long, SequencePosition> positions;
+
+    private DatabaseVersion(
+            long csn,
+            Catalog catalog,
+            Map<Long, SequencePosition> positions,
+            long[] tableIds,
+            TableVersion[] tables,
+            long[] rowsCsns) {
+        this.positions = positions;
         this.csn = csn;
         this.catalog = catalog;
         this.tableIds = tableIds;
@@ -26,7 +36,7 @@ public final class DatabaseVersion {
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(0, Catalog.empty(), new long[0], new TableVersion[0], new long[0]);
+        return new DatabaseVersion(0, Catalog.empty(), Map.of(), new long[0], new TableVersion[0], new long[0]);
     }
 
     /** Returns this version's position in the commit order. */
@@ -64,7 +74,7 @@ public final class DatabaseVersion {
                 stamped[index] = newCsn;
             }
         }
-        return new DatabaseVersion(newCsn, catalog, tableIds, tables, stamped);
+        return new DatabaseVersion(newCsn, catalog, positions, tableIds, tables, stamped);
     }
 
     /** Returns a copy with a table's {@link #rowsCsn} set explicitly, as needed when loading a checkpoint. */
@@ -75,11 +85,20 @@ public final class DatabaseVersion {
         }
         long[] stamped = rowsCsns.clone();
         stamped[index] = rowsCsn;
-        return new DatabaseVersion(csn, catalog, tableIds, tables, stamped);
+        return new DatabaseVersion(csn, catalog, positions, tableIds, tables, stamped);
     }
 
     public DatabaseVersion withCatalog(Catalog changed) {
-        return changed == catalog ? this : new DatabaseVersion(csn, changed, tableIds, tables, rowsCsns);
+        return changed == catalog ? this : new DatabaseVersion(csn, changed, positions, tableIds, tables, rowsCsns);
+    }
+
+    /** Returns the positions at which sequences resume after recovery, by counter ID. Unused counters are absent. */
+    public Map<Long, SequencePosition> sequencePositions() {
+        return positions;
+    }
+
+    public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> changed) {
+        return new DatabaseVersion(csn, catalog, Map.copyOf(changed), tableIds, tables, rowsCsns);
     }
 
     /** Returns a copy with the table's data added or replaced. */
@@ -94,6 +113,7 @@ public final class DatabaseVersion {
             return new DatabaseVersion(
                     csn,
                     catalog,
+                    positions,
                     tableIds,
                     changed,
                     tables[index].rows() == table.rows() ? rowsCsns : markRowsChanged(index));
@@ -111,7 +131,7 @@ public final class DatabaseVersion {
         csns[insertion] = UNASSIGNED;
         System.arraycopy(tableIds, insertion, ids, insertion + 1, tableIds.length - insertion);
         System.arraycopy(tables, insertion, changed, insertion + 1, tables.length - insertion);
-        return new DatabaseVersion(csn, catalog, ids, changed, csns);
+        return new DatabaseVersion(csn, catalog, positions, ids, changed, csns);
     }
 
     private long[] markRowsChanged(int index) {
@@ -137,6 +157,6 @@ public final class DatabaseVersion {
         long[] csns = new long[ids.length];
         System.arraycopy(rowsCsns, 0, csns, 0, index);
         System.arraycopy(rowsCsns, index + 1, csns, index, csns.length - index);
-        return new DatabaseVersion(csn, catalog, ids, changed, csns);
+        return new DatabaseVersion(csn, catalog, positions, ids, changed, csns);
     }
 }

@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -11,6 +13,7 @@ import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
@@ -104,6 +107,11 @@ public final class ChangeApplier {
             IndexDef replacement = replacementOf(version.catalog(), index);
             return changed.withTable(
                     index.tableId(), replacement == null ? table : table.withoutIndex(replacement.id()));
+        }
+        if (change instanceof CatalogChange.SetSequencePosition set) {
+            Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
+            positions.put(set.counterId(), set.position());
+            return changed.withSequencePositions(positions);
         }
         if (change instanceof CatalogChange.Reindex reindex) {
             return changed.withTable(reindex.tableId(), reindex(changed, reindex, changes, sorts));

@@ -12,6 +12,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeBuilder;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
@@ -22,7 +23,7 @@ import org.tarndb.txn.view.WriteSet;
  * recorded.
  */
 public final class CommitRecord {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
 
     // Record kinds.
     private static final int COMMIT = 1;
@@ -54,6 +55,10 @@ public final class CommitRecord {
     private static final int DROP_PUBLICATION = 18;
 
     private static final int ALTER_TABLE = 20;
+    private static final int PUT_OBJECT = 21;
+    private static final int DROP_OBJECT = 22;
+    private static final int SET_COMMENT = 23;
+    private static final int SET_SEQUENCE_POSITION = 24;
 
     private CommitRecord() {}
 
@@ -189,11 +194,7 @@ public final class CommitRecord {
         } else if (change instanceof CatalogChange.AlterTable alter) {
             TableChangeCodec.write(writer.putByte(ALTER_TABLE).putVarint(alter.tableId()), alter.change());
         } else if (change instanceof CatalogChange.SetProperty set) {
-            String value = set.value();
-            writer.putByte(SET_PROPERTY).putString(set.name()).putBoolean(value != null);
-            if (value != null) {
-                writer.putString(value);
-            }
+            CatalogCodec.writeOptional(writer.putByte(SET_PROPERTY).putString(set.name()), set.value());
         } else if (change instanceof CatalogChange.SetTableOptions set) {
             CatalogCodec.writeStringMap(writer.putByte(SET_TABLE_OPTIONS).putVarint(set.tableId()), set.options());
         } else if (change instanceof CatalogChange.SetIndexOptions set) {
@@ -203,6 +204,15 @@ public final class CommitRecord {
             CatalogCodec.writePublication(writer.putByte(SET_PUBLICATION), set.publication());
         } else if (change instanceof CatalogChange.DropPublication drop) {
             writer.putByte(DROP_PUBLICATION).putString(drop.name());
+        } else if (change instanceof CatalogChange.PutObject put) {
+            CatalogCodec.writeObject(writer.putByte(PUT_OBJECT), put.object());
+        } else if (change instanceof CatalogChange.DropObject drop) {
+            writer.putByte(DROP_OBJECT).putVarint(drop.id());
+        } else if (change instanceof CatalogChange.SetComment set) {
+            CatalogCodec.writeOptional(
+                    CatalogCodec.writeAddress(writer.putByte(SET_COMMENT), set.address()), set.text());
+        } else if (change instanceof CatalogChange.SetSequencePosition set) {
+            set.position().write(writer.putByte(SET_SEQUENCE_POSITION).putVarint(set.counterId()));
         } else {
             writeConstraint(writer, change);
         }
@@ -235,8 +245,7 @@ public final class CommitRecord {
             case ACTIVATE_INDEX -> new CatalogChange.ActivateIndex(CatalogCodec.readIndex(reader));
             case ALTER_TABLE -> new CatalogChange.AlterTable(reader.getVarint(), TableChangeCodec.read(reader));
             case DROP_INDEX -> new CatalogChange.DropIndex(CatalogCodec.readIndex(reader));
-            case SET_PROPERTY ->
-                new CatalogChange.SetProperty(reader.getString(), reader.getBoolean() ? reader.getString() : null);
+            case SET_PROPERTY -> new CatalogChange.SetProperty(reader.getString(), CatalogCodec.readOptional(reader));
             case SET_TABLE_OPTIONS ->
                 new CatalogChange.SetTableOptions(reader.getVarint(), CatalogCodec.readStringMap(reader));
             case SET_INDEX_OPTIONS ->
@@ -250,6 +259,12 @@ public final class CommitRecord {
                 new CatalogChange.AddForeignKey(reader.getVarint(), CatalogCodec.readForeignKey(reader));
             case DROP_FOREIGN_KEY -> new CatalogChange.DropForeignKey(reader.getVarint(), reader.getVarint());
             case ACTIVATE_FOREIGN_KEY -> new CatalogChange.ActivateForeignKey(reader.getVarint(), reader.getVarint());
+            case PUT_OBJECT -> new CatalogChange.PutObject(CatalogCodec.readObject(reader));
+            case DROP_OBJECT -> new CatalogChange.DropObject(reader.getVarint());
+            case SET_COMMENT ->
+                new CatalogChange.SetComment(CatalogCodec.readAddress(reader), CatalogCodec.readOptional(reader));
+            case SET_SEQUENCE_POSITION ->
+                new CatalogChange.SetSequencePosition(reader.getVarint(), SequencePosition.read(reader));
             case REINDEX -> new CatalogChange.Reindex(reader.getVarint(), reader.getVarint());
             default -> throw reader.corruptionError("unknown catalog change kind " + kind);
         };

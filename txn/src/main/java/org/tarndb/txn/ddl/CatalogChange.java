@@ -7,10 +7,13 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.SequencePosition;
 
 /** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
 public sealed interface CatalogChange {
@@ -63,7 +66,43 @@ public sealed interface CatalogChange {
 
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withoutTable(tableId);
+            return catalog.withoutObject(tableId);
+        }
+    }
+
+    /** Creates a view, sequence or type, or replaces the one with the same ID. */
+    record PutObject(SchemaObject object) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            if (!catalog.schemas().contains(object.name().schema())) {
+                throw new TarnException(
+                        ErrorCode.SCHEMA_CHANGED, "the schema of " + object.describe() + " has been dropped");
+            }
+            return catalog.withObject(object);
+        }
+    }
+
+    /** Drops a view, sequence or type. */
+    record DropObject(long id) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withoutObject(id);
+        }
+    }
+
+    /** Sets a comment, or removes it if the text is null. */
+    record SetComment(ObjectAddress address, @Nullable String text) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withComment(address, text);
+        }
+    }
+
+    /** Stores a sequence position. It is kept beside the catalog, so that cached plans stay valid. */
+    record SetSequencePosition(long counterId, SequencePosition position) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog;
         }
     }
 

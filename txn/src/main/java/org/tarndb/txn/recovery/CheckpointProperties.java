@@ -6,6 +6,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.status.TransactionOutcomes;
 
@@ -14,11 +15,12 @@ import org.tarndb.txn.status.TransactionOutcomes;
  *
  * @param rowsCsns the CSN of the last row change, by table ID
  */
-record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCsns) {
-    private static final int VERSION = 2;
+record CheckpointProperties(
+        TransactionOutcomes outcomes, Map<Long, Long> rowsCsns, Map<Long, SequencePosition> sequencePositions) {
+    private static final int VERSION = 3;
 
     static CheckpointProperties none() {
-        return new CheckpointProperties(new TransactionOutcomes(), Map.of());
+        return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of());
     }
 
     static CheckpointProperties of(ConfirmedState state) {
@@ -27,7 +29,7 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         for (TableDef table : version.catalog().tables()) {
             rowsCsns.put(table.id(), version.rowsCsn(table.id()));
         }
-        return new CheckpointProperties(state.outcomes(), rowsCsns);
+        return new CheckpointProperties(state.outcomes(), rowsCsns, new TreeMap<>(version.sequencePositions()));
     }
 
     byte[] encode() {
@@ -36,6 +38,8 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         outcomes.write(writer);
         writer.putVarint(rowsCsns.size());
         rowsCsns.forEach((tableId, csn) -> writer.putVarint(tableId).putVarint(csn));
+        writer.putVarint(sequencePositions.size());
+        sequencePositions.forEach((counterId, position) -> position.write(writer.putVarint(counterId)));
         return writer.toBytes();
     }
 
@@ -53,7 +57,11 @@ record CheckpointProperties(TransactionOutcomes outcomes, Map<Long, Long> rowsCs
         for (int i = reader.getCount(); i > 0; i--) {
             rowsCsns.put(reader.getVarint(), reader.getVarint());
         }
+        Map<Long, SequencePosition> positions = new TreeMap<>();
+        for (int i = reader.getCount(); i > 0; i--) {
+            positions.put(reader.getVarint(), SequencePosition.read(reader));
+        }
         reader.requireEnd();
-        return new CheckpointProperties(outcomes, rowsCsns);
+        return new CheckpointProperties(outcomes, rowsCsns, positions);
     }
 }

@@ -56,8 +56,9 @@ public final class Recovery {
     public static RecoveredState run(Env env, DatabaseFiles files, CheckpointStore checkpoints, SortFiles sorts) {
         Optional<Checkpoint> newest = checkpoints.latest();
         CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
-        DatabaseVersion version =
-                newest.isPresent() ? load(newest.get(), properties.rowsCsns()) : DatabaseVersion.empty();
+        DatabaseVersion version = newest.isPresent()
+                ? load(newest.get(), properties.rowsCsns()).withSequencePositions(properties.sequencePositions())
+                : DatabaseVersion.empty();
         TransactionOutcomes outcomes = properties.outcomes();
         Replay replay = new Replay(version, outcomes, new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE)));
         long records = 0;

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -19,7 +20,11 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
@@ -157,8 +162,74 @@ public final class SchemaEditor {
         statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARED);
         statement.lock(CatalogLocks.ofTable(name), LockMode.EXCLUSIVE);
         requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
-        if (statement.catalog(candidate -> candidate.table(name) == null).table(name) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "table \"" + name + "\" already exists");
+        SchemaObject existing =
+                statement.catalog(candidate -> candidate.object(name) == null).object(name);
+        if (existing != null) {
+            throw new TarnException(
+                    existing.kind() == ObjectKind.TYPE ? ErrorCode.DUPLICATE_OBJECT : ErrorCode.DUPLICATE_TABLE,
+                    existing.describe() + " already exists");
+        }
+    }
+
+    /** Returns the newest catalog with the transaction's changes. Only the locked objects in it are stable. */
+    public Catalog latestCatalog() {
+        return statement.catalog();
+    }
+
+    /** Creates a view, sequence or type from its new ID. Throws DUPLICATE_TABLE or UNDEFINED_SCHEMA. */
+    public <T extends SchemaObject> T createObject(LongFunction<T> definition) {
+        T object = definition.apply(transaction.context().nextObjectId());
+        requireFreeTableName(object.name());
+        putObject(object);
+        return object;
+    }
+
+    /** Replaces or renames a view, sequence or type. The caller must have {@linkplain #lock locked} it. */
+    public void replaceObject(SchemaObject object) {
+        SchemaObject before = statement.catalog().object(object.id());
+        if (before != null && !before.name().equals(object.name())) {
+            statement.lock(CatalogLocks.ofTable(before.name()), LockMode.EXCLUSIVE);
+            requireFreeTableName(object.name());
+        }
+        putObject(object);
+    }
+
+    /** Replaces a locked sequence and makes {@code value} its next value. */
+    public void restartSequence(SequenceDef sequence, long value) {
+        replaceObject(sequence.withCounter(transaction.context().nextObjectId(), value));
+    }
+
+    private void putObject(SchemaObject object) {
+        statement.changeCatalog(new CatalogChange.PutObject(object));
+        if (object instanceof SequenceDef sequence) {
+            transaction.context().sequences.register(sequence, transaction.id());
+        }
+    }
+
+    /** Drops a locked view, sequence or type. The caller is responsible for its dependents. */
+    public void dropObject(SchemaObject object) {
+        statement.lock(CatalogLocks.ofTable(object.name()), LockMode.EXCLUSIVE);
+        statement.changeCatalog(new CatalogChange.DropObject(object.id()));
+    }
+
+    /** Sets a comment, or removes it if the text is null. */
+    public void setComment(ObjectAddress address, @Nullable String text) {
+        statement.changeCatalog(new CatalogChange.SetComment(address, text));
+    }
+
+    /**
+     * Locks an object's definition without blocking readers or writers. If the object has been changed or dropped since
+     * the caller looked it up, a READ COMMITTED statement restarts and any other fails with SCHEMA_CHANGED.
+     *
+     * @param mode EXCLUSIVE to alter or drop the object, or SHARED to add a dependency on it
+     */
+    public void lock(SchemaObject object, LockMode mode) {
+        statement.lock(CatalogLocks.ofDefinition(object.id()), mode);
+        SchemaObject current = statement.catalog().object(object.id());
+        if (object instanceof TableDef table && current != null) {
+            statement.requireUnaltered(table);
+        } else if (!object.equals(current)) {
+            throw statement.concurrentAlteration(object);
         }
     }
 
@@ -453,7 +524,7 @@ public final class SchemaEditor {
         TableDef table = statement.currentTable(planned);
         TableName qualified = new TableName(table.name().schema(), name);
         IndexDef index = indexOf(table, name);
-        if (index == null && !hasConstraint(table, name)) {
+        if (index == null && !table.hasConstraint(name)) {
             throw new TarnException(
                     ErrorCode.UNDEFINED_OBJECT,
                     "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
@@ -475,12 +546,6 @@ public final class SchemaEditor {
             }
         }
         return null;
-    }
-
-    private static boolean hasConstraint(TableDef table, String name) {
-        return (table.hasPrimaryKey() && table.primaryKeyName().equals(name))
-                || table.checks().stream().anyMatch(check -> check.name().equals(name))
-                || table.foreignKeys().stream().map(ForeignKeyDef::name).anyMatch(name::equals);
     }
 
     private void lockConstraintNames(TableName name, String newName) {

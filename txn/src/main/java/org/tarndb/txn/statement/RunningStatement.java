@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -238,10 +239,10 @@ public final class RunningStatement {
     }
 
     /** Returns the exception for a concurrent ALTER TABLE: a restart at READ COMMITTED, otherwise an error. */
-    public RuntimeException concurrentAlteration(TableDef table) {
+    public RuntimeException concurrentAlteration(SchemaObject object) {
         return transaction.isolation() == IsolationLevel.READ_COMMITTED
                 ? StatementRestart.INSTANCE
-                : new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was altered concurrently")
+                : new TarnException(ErrorCode.SCHEMA_CHANGED, object.describe() + " was altered concurrently")
                         .withHint("Retry the transaction.");
     }
 

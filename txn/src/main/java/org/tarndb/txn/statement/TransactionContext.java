@@ -16,6 +16,7 @@ import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
 
@@ -27,6 +28,7 @@ public final class TransactionContext {
     public final long lockTimeoutNanos;
     public final MemoryAccount memory;
     public final SortSpace sorts;
+    public final Sequences sequences;
     private final VersionHistory history;
     private final @Nullable Checkpointer checkpointer;
     /** See {@link TransactionId}. */
@@ -55,7 +57,10 @@ public final class TransactionContext {
         this.pipeline = pipeline;
         this.locks = locks;
         this.lockTimeoutNanos = lockTimeoutNanos;
-        this.lastObjectId = new AtomicLong(pipeline.tip().catalog().lastObjectId());
+        this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
+        // A sequence whose creation never committed can have a stored position, which a new one must not inherit.
+        this.lastObjectId = new AtomicLong(pipeline.tip().sequencePositions().keySet().stream()
+                .reduce(pipeline.tip().catalog().lastObjectId(), Math::max));
         // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {

@@ -484,7 +484,7 @@ class PublicationSchedulerTest {
     @Test
     void unregistersTablesDroppedWithPublication() {
         define(everyMinute(false));
-        confirm(version.withCatalog(version.catalog().withoutPublication("p").withoutTable(1))
+        confirm(version.withCatalog(version.catalog().withoutPublication("p").withoutObject(1))
                 .withoutTable(1));
         assertEquals(List.of("file:///t t"), backend.unregistered);
     }

@@ -10,6 +10,7 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.storage.catalog.SearchPath;
 
 /** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */
 @Param(name = "text", gen = IntGen.class, conf = "0:2")
@@ -23,7 +24,7 @@ public class PlanCacheLinearizabilityTest {
     public PlanCacheLinearizabilityTest() {
         for (int text = 0; text < statements.length; text++) {
             for (int session = 0; session < 2; session++) {
-                statements[text][session] = new ParsedStatement("SELECT " + text, "PUBLIC", PARSED);
+                statements[text][session] = new ParsedStatement("SELECT " + text, SearchPath.of("PUBLIC"), PARSED);
             }
         }
     }
@@ -44,7 +45,7 @@ public class PlanCacheLinearizabilityTest {
 
     @Operation
     public int get(@Param(name = "text") int text) {
-        ParsedStatement found = cache.get("PUBLIC", "SELECT " + text, List.of());
+        ParsedStatement found = cache.get(SearchPath.of("PUBLIC"), "SELECT " + text, List.of());
         return found == null ? -1 : sessionOf(text, found);
     }
 

@@ -1,0 +1,176 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.error.Suggestions;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The resolver of object names, which looks them up in a catalog along a search path. */
+public record NameResolver(Catalog catalog, SearchPath path) {
+    /** Returns the schema-qualified name of a table, view, sequence or type, whether or not the object exists. */
+    public TableName resolve(QualifiedName name) {
+        return resolve(name, candidate -> catalog.object(candidate) != null);
+    }
+
+    /** Returns the schema-qualified name of an index or constraint, whether or not it exists. */
+    public TableName resolveIndex(QualifiedName name) {
+        return resolve(
+                name, candidate -> catalog.index(candidate) != null || catalog.tableOfConstraint(candidate) != null);
+    }
+
+    private TableName resolve(QualifiedName name, Predicate<TableName> exists) {
+        String last = name.last().text();
+        if (!name.isSimple()) {
+            return new TableName(schemaOf(name), last);
+        }
+        List<String> schemas = path.lookupOrder();
+        for (String schema : schemas) {
+            TableName candidate = new TableName(schema, last);
+            if (exists.test(candidate)) {
+                return candidate;
+            }
+        }
+        // System views are not in the catalog.
+        return new TableName(
+                schemas.contains(Catalog.INFORMATION_SCHEMA)
+                        ? Catalog.INFORMATION_SCHEMA
+                        : Objects.requireNonNullElse(path.currentSchema(catalog), Catalog.PG_CATALOG),
+                last);
+    }
+
+    private String schemaOf(QualifiedName name) {
+        List<String> parts = name.texts();
+        if (parts.size() > 3) {
+            throw errorAt(name, ErrorCode.SYNTAX_ERROR, "improper qualified name (too many dotted names): " + name);
+        }
+        if (parts.size() == 3 && !parts.get(0).equals(Catalog.SQL_NAME)) {
+            throw errorAt(
+                    name, ErrorCode.FEATURE_NOT_SUPPORTED, "cross-database references are not implemented: " + name);
+        }
+        String schema = path.expand(parts.get(parts.size() - 2));
+        if (!path.canAccess(schema)) {
+            throw errorAt(name, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot access temporary tables of other sessions");
+        }
+        return schema;
+    }
+
+    /** Returns the name for a new object. Throws UNDEFINED_SCHEMA if there is no schema to create it in. */
+    public TableName nameForCreate(QualifiedName name) {
+        String schema = name.isSimple() ? path.currentSchema(catalog) : schemaOf(name);
+        if (schema == null) {
+            throw errorAt(name, ErrorCode.UNDEFINED_SCHEMA, "no schema has been selected to create in");
+        }
+        requireSchema(schema);
+        return new TableName(schema, name.last().text());
+    }
+
+    public @Nullable SchemaObject find(QualifiedName name) {
+        return catalog.object(resolve(name));
+    }
+
+    /** Looks up an object of one kind. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */
+    public SchemaObject require(QualifiedName name, ObjectKind kind) {
+        SchemaObject object = find(name);
+        if (object == null && !resolve(name).schema().equals(Catalog.INFORMATION_SCHEMA)) {
+            throw undefined(name, kind);
+        }
+        if (object == null || object.kind() != kind) {
+            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a " + kind.label());
+        }
+        return object;
+    }
+
+    public TableDef requireTable(QualifiedName name) {
+        return (TableDef) require(name, ObjectKind.TABLE);
+    }
+
+    public SequenceDef requireSequence(QualifiedName name) {
+        return (SequenceDef) require(name, ObjectKind.SEQUENCE);
+    }
+
+    /** Looks up a name in a FROM clause and returns a {@link TableDef} or a {@link ViewDef}. */
+    public SchemaObject requireRelation(QualifiedName name) {
+        SchemaObject object = find(name);
+        if (object instanceof TableDef || object instanceof ViewDef) {
+            return object;
+        }
+        throw undefined(name, ObjectKind.TABLE);
+    }
+
+    /** Looks up the target of a statement that modifies rows. */
+    public TableDef requireWritable(QualifiedName name) {
+        if (find(name) instanceof ViewDef view) {
+            throw StatementErrors.unsupported("modifying rows through " + view.describe(), name);
+        }
+        return requireTable(name);
+    }
+
+    /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
+    public TarnException undefined(QualifiedName name, ObjectKind kind) {
+        TableName resolved = resolve(name);
+        if (!name.isSimple() && resolved.schema().equals(Catalog.PG_CATALOG)) {
+            return StatementErrors.unsupported("system catalog \"" + name + "\"", name)
+                    .withHint("Use information_schema.");
+        }
+        List<String> candidates = catalog.objects().stream()
+                .map(SchemaObject::name)
+                .filter(other -> other.schema().equals(resolved.schema()))
+                .map(TableName::name)
+                .toList();
+        return errorAt(
+                        name,
+                        kind == ObjectKind.TYPE ? ErrorCode.UNDEFINED_OBJECT : ErrorCode.UNDEFINED_TABLE,
+                        kind.label() + " \"" + name + "\" does not exist")
+                .withHint(Suggestions.didYouMean(resolved.name(), candidates));
+    }
+
+    /** Creates the error for a name that does not refer to a secondary index. */
+    public TarnException undefinedIndex(QualifiedName name) {
+        TableName qualified = resolveIndex(name);
+        TableDef table = catalog.tableOfConstraint(qualified);
+        if (qualified.schema().equals(Catalog.INFORMATION_SCHEMA) || find(name) != null) {
+            return errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + qualified + "\" is not an index");
+        }
+        if (table != null && table.hasPrimaryKey() && table.primaryKeyName().equals(qualified.name())) {
+            return errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + qualified + "\" is not a secondary index")
+                    .withDetail("It is the primary key of table \"" + table.name()
+                            + "\", whose rows are stored in key order.");
+        }
+        return errorAt(name, ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist");
+    }
+
+    /** Throws UNDEFINED_SCHEMA if the schema does not exist. */
+    public void requireSchema(String schema) {
+        if (!catalog.schemas().contains(schema)) {
+            throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + schema + "\" does not exist")
+                    .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
+        }
+    }
+
+    /** Returns the zero-based ordinal of a column. Throws UNDEFINED_COLUMN. */
+    public static int requireColumn(SchemaObject relation, Identifier column) {
+        int ordinal = relation.ordinalOf(column.text());
+        if (ordinal < 0) {
+            throw errorAt(
+                    column,
+                    ErrorCode.UNDEFINED_COLUMN,
+                    "column \"" + column + "\" of " + relation.describe() + " does not exist");
+        }
+        return ordinal;
+    }
+}

@@ -1,0 +1,47 @@
+package org.tarndb.storage.catalog;
+
+/**
+ * A reference to anything in the catalog that can have a comment or dependents.
+ *
+ * @param id the object's ID, the ID of the table or view that contains it, or 0 for a schema
+ * @param name the name of a schema, column, constraint or index; otherwise empty
+ */
+public record ObjectAddress(ObjectKind kind, long id, String name) {
+    public static ObjectAddress of(SchemaObject object) {
+        return new ObjectAddress(object.kind(), object.id(), "");
+    }
+
+    public static ObjectAddress schema(String name) {
+        return new ObjectAddress(ObjectKind.SCHEMA, 0, name);
+    }
+
+    public static ObjectAddress column(SchemaObject relation, String name) {
+        return new ObjectAddress(ObjectKind.COLUMN, relation.id(), name);
+    }
+
+    public static ObjectAddress constraint(TableDef table, String name) {
+        return new ObjectAddress(ObjectKind.CONSTRAINT, table.id(), name);
+    }
+
+    public static ObjectAddress index(IndexDef index) {
+        return new ObjectAddress(ObjectKind.INDEX, index.tableId(), index.name());
+    }
+
+    public ObjectAddress withName(String newName) {
+        return new ObjectAddress(kind, id, newName);
+    }
+
+    public boolean existsIn(Catalog catalog) {
+        SchemaObject object = catalog.object(id);
+        return switch (kind) {
+            case SCHEMA -> catalog.schemas().contains(name);
+            case TABLE, VIEW, SEQUENCE, TYPE -> object != null;
+            case COLUMN -> object != null && object.ordinalOf(name) >= 0;
+            case CONSTRAINT -> object instanceof TableDef table && table.hasConstraint(name);
+            case INDEX ->
+                object instanceof TableDef table
+                        && table.indexes().stream()
+                                .anyMatch(index -> index.name().equals(name));
+        };
+    }
+}

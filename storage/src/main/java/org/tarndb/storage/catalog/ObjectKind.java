@@ -1,0 +1,20 @@
+package org.tarndb.storage.catalog;
+
+import java.util.Locale;
+
+/** The kinds of catalog objects. Files store the ordinals, so new constants go at the end. */
+public enum ObjectKind {
+    SCHEMA,
+    TABLE,
+    VIEW,
+    SEQUENCE,
+    TYPE,
+    INDEX,
+    COLUMN,
+    CONSTRAINT;
+
+    /** Returns the lower-case name for messages. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,62 @@
+package org.tarndb.storage.catalog;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The schemas in which a session looks up unqualified names.
+ *
+ * @param schemas the entries of {@code search_path}, which need not exist
+ * @param temporarySchema the session's temporary schema, or null if the session has never created one
+ */
+public record SearchPath(List<String> schemas, @Nullable String temporarySchema) {
+    /** The entry that stands for the schema named after the user. */
+    public static final String USER_ALIAS = "$user";
+    /** The name by which a session refers to its own temporary schema. */
+    public static final String TEMPORARY_ALIAS = "pg_temp";
+
+    public static final SearchPath DEFAULT = of(USER_ALIAS, Catalog.DEFAULT_SCHEMA);
+
+    public SearchPath {
+        schemas = List.copyOf(schemas);
+    }
+
+    public static SearchPath of(String... schemas) {
+        return new SearchPath(List.of(schemas), null);
+    }
+
+    public static boolean isTemporary(String schema) {
+        return schema.startsWith(TEMPORARY_ALIAS + "_");
+    }
+
+    /** Returns false for the temporary schemas of other sessions. */
+    public boolean canAccess(String schema) {
+        return !isTemporary(schema) || schema.equals(temporarySchema);
+    }
+
+    /** Replaces {@link #TEMPORARY_ALIAS} with the actual schema name. */
+    public String expand(String schema) {
+        return temporarySchema != null && schema.equals(TEMPORARY_ALIAS) ? temporarySchema : schema;
+    }
+
+    /** Returns the schemas to search. The temporary schema comes first unless the path lists it. */
+    public List<String> lookupOrder() {
+        List<String> order = new ArrayList<>();
+        if (temporarySchema != null && !schemas.contains(TEMPORARY_ALIAS)) {
+            order.add(temporarySchema);
+        }
+        schemas.stream().map(this::expand).filter(this::canAccess).forEach(order::add);
+        return order;
+    }
+
+    /** Returns the first listed schema that exists, in which new objects are created, or null. */
+    public @Nullable String currentSchema(Catalog catalog) {
+        return schemas.stream()
+                .map(this::expand)
+                .filter(schema ->
+                        canAccess(schema) && (catalog.schemas().contains(schema) || Catalog.isSystemSchema(schema)))
+                .findFirst()
+                .orElse(null);
+    }
+}

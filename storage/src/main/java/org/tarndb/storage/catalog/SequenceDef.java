@@ -1,0 +1,40 @@
+package org.tarndb.storage.catalog;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sequence. The definition is transactional; the current position is not, and is kept in a separate counter.
+ *
+ * @param owner the column that the sequence is dropped with, or null
+ * @param counterId the ID of the counter. RESTART switches to a new counter, so a rollback restores the old position.
+ * @param initialValue the counter's first value
+ */
+public record SequenceDef(
+        long id,
+        TableName name,
+        SequenceOptions options,
+        @Nullable ObjectAddress owner,
+        long counterId,
+        long initialValue)
+        implements SchemaObject {
+    @Override
+    public ObjectKind kind() {
+        return ObjectKind.SEQUENCE;
+    }
+
+    public SequenceDef withName(TableName newName) {
+        return new SequenceDef(id, newName, options, owner, counterId, initialValue);
+    }
+
+    public SequenceDef withOptions(SequenceOptions newOptions) {
+        return new SequenceDef(id, name, newOptions, owner, counterId, initialValue);
+    }
+
+    public SequenceDef withOwner(@Nullable ObjectAddress newOwner) {
+        return new SequenceDef(id, name, options, newOwner, counterId, initialValue);
+    }
+
+    public SequenceDef withCounter(long newCounterId, long newInitialValue) {
+        return new SequenceDef(id, name, options, owner, newCounterId, newInitialValue);
+    }
+}

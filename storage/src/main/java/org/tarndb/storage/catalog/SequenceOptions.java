@@ -1,0 +1,24 @@
+package org.tarndb.storage.catalog;
+
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The parameters of a sequence.
+ *
+ * @param type an integer type that contains the inclusive bounds {@code min} and {@code max}
+ * @param increment the nonzero step, which is negative for a descending sequence
+ * @param cache the declared CACHE size, which has no effect because all sessions share one counter
+ */
+public record SequenceOptions(SqlType type, long start, long increment, long min, long max, long cache, boolean cycle) {
+    /** Returns how many values follow {@code value} before the sequence reaches its bound, up to {@code limit}. */
+    public long stepsAfter(long value, long limit) {
+        if (increment > 0 ? value >= max : value <= min) {
+            return 0;
+        }
+        // The distance can exceed Long.MAX_VALUE.
+        long steps = increment > 0
+                ? Long.divideUnsigned(max - value, increment)
+                : Long.divideUnsigned(value - min, -increment);
+        return Long.compareUnsigned(steps, limit) < 0 ? steps : limit;
+    }
+}

@@ -1,0 +1,19 @@
+package org.tarndb.storage.version;
+
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+
+/**
+ * The position of a sequence.
+ *
+ * @param called whether {@code value} has been used; if not, it is the next value
+ */
+public record SequencePosition(long value, boolean called) {
+    public void write(ByteWriter writer) {
+        writer.putLong(value).putBoolean(called);
+    }
+
+    public static SequencePosition read(ByteReader reader) {
+        return new SequencePosition(reader.getLong(), reader.getBoolean());
+    }
+}

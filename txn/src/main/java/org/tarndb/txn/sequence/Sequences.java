@@ -1,0 +1,252 @@
+package org.tarndb.txn.sequence;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.commit.Preparation;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.status.TransactionId;
+
+/**
+ * The counters of a database's sequences. Thread-safe.
+ *
+ * <p>A counter issues values from a block in memory. It first commits the end of the block, independently of any
+ * transaction, and recovery resumes from there. That record precedes the record of every transaction that uses one of
+ * the values, so a crash can skip values but never repeats a committed one.
+ */
+public final class Sequences {
+    private static final long MIN_BLOCK_SIZE = 32;
+    /** Blocks double up to this size, so a busy sequence rarely waits and an idle one skips few values in a crash. */
+    private static final long MAX_BLOCK_SIZE = 16_384;
+
+    private final CommitPipeline pipeline;
+    private final Env env;
+    private final long timeoutNanos;
+    private final Map<Long, Counter> counters = new ConcurrentHashMap<>();
+
+    /**
+     * Loads the counters from the recovered version.
+     *
+     * @param timeoutNanos how long a caller waits for a position to be confirmed
+     */
+    public Sequences(CommitPipeline pipeline, Env env, long timeoutNanos) {
+        this.pipeline = pipeline;
+        this.env = env;
+        this.timeoutNanos = timeoutNanos;
+        DatabaseVersion version = pipeline.tip();
+        for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
+            long id = sequence.counterId();
+            counters.put(
+                    id, new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
+        }
+    }
+
+    private static SequencePosition initialPosition(SequenceDef sequence) {
+        return new SequencePosition(sequence.initialValue(), false);
+    }
+
+    /** Creates the counter of a new or restarted sequence. Does nothing if the counter exists. */
+    public synchronized void register(SequenceDef sequence, TransactionId creator) {
+        removeUnreachable();
+        counters.computeIfAbsent(sequence.counterId(), id -> new Counter(id, initialPosition(sequence), creator));
+    }
+
+    /** Removes the counters of dropped and rolled-back sequences. */
+    private void removeUnreachable() {
+        // Transactions are listed first: one that ends afterwards has already prepared its version.
+        Set<TransactionId> active = new HashSet<>();
+        pipeline.activeTransactions().forEach(transaction -> active.add(transaction.id()));
+        Set<Long> used = new HashSet<>();
+        for (DatabaseVersion version : pipeline.openVersions()) {
+            version.catalog().objects(SequenceDef.class).forEach(sequence -> used.add(sequence.counterId()));
+        }
+        counters.values()
+                .removeIf(counter ->
+                        !used.contains(counter.id) && (counter.creator == null || !active.contains(counter.creator)));
+    }
+
+    /**
+     * Advances a sequence and returns its new value.
+     *
+     * @throws TarnException SEQUENCE_LIMIT_EXCEEDED, or an error from committing a new block
+     */
+    public long next(SequenceDef sequence, Cancellation cancellation) {
+        Counter counter = counter(sequence);
+        while (true) {
+            PendingCommit reservation;
+            synchronized (counter) {
+                reservation = counter.reserve(sequence);
+                if (reservation == null) {
+                    return counter.advance(sequence);
+                }
+            }
+            await(reservation, cancellation);
+        }
+    }
+
+    /** Moves a sequence and waits until the position is confirmed. Throws NUMERIC_OUT_OF_RANGE. */
+    public void set(SequenceDef sequence, SequencePosition position, Cancellation cancellation) {
+        SequenceOptions options = sequence.options();
+        if (position.value() < options.min() || position.value() > options.max()) {
+            throw new TarnException(
+                    ErrorCode.NUMERIC_OUT_OF_RANGE,
+                    "setval: value " + position.value() + " is out of bounds for " + sequence.describe() + " ("
+                            + options.min() + ".." + options.max() + ")");
+        }
+        await(counter(sequence).moveTo(position), cancellation);
+    }
+
+    /** Returns the current position of a sequence. */
+    public SequencePosition position(SequenceDef sequence) {
+        Counter counter = counter(sequence);
+        synchronized (counter) {
+            return counter.position;
+        }
+    }
+
+    /** Commits the exact positions, so that a clean shutdown skips no values. */
+    public void releaseBlocks() {
+        try {
+            counters.values().forEach(Counter::releaseBlock);
+        } catch (TarnException e) {
+            // If the journal has failed, recovery resumes after the reserved blocks.
+            if (e.code() == ErrorCode.INTERNAL_ERROR) {
+                throw e;
+            }
+        }
+    }
+
+    private Counter counter(SequenceDef sequence) {
+        Counter counter = counters.get(sequence.counterId());
+        if (counter == null) {
+            throw new TarnException(
+                            ErrorCode.SCHEMA_CHANGED, sequence.describe() + " was dropped or restarted concurrently")
+                    .withHint("Retry the transaction.");
+        }
+        return counter;
+    }
+
+    private void await(PendingCommit commit, Cancellation cancellation) {
+        if (!commit.awaitDecided(env.waits(), env.clock().deadlineAfter(timeoutNanos), cancellation)) {
+            throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                    .withDetail("The statement was waiting for a sequence position to be confirmed.");
+        }
+        commit.awaitConfirmedForReader(env.waits());
+    }
+
+    /** The state of one sequence. Mutable fields are guarded by the counter's monitor. */
+    private final class Counter {
+        private final long id;
+        private final @Nullable TransactionId creator;
+        private SequencePosition position;
+        private long blockSize = MIN_BLOCK_SIZE;
+        /** The number of unused values in the block. */
+        private long remaining;
+        /** The options that the block was computed with. */
+        private @Nullable SequenceOptions blockOptions;
+        /** The commit of the block, until its outcome has been seen. */
+        private @Nullable PendingCommit reservation;
+
+        Counter(long id, SequencePosition position, @Nullable TransactionId creator) {
+            this.id = id;
+            this.position = position;
+            this.creator = creator;
+        }
+
+        /** Returns null if the next value is in a confirmed block, and otherwise the commit to wait for. */
+        @Nullable
+        PendingCommit reserve(SequenceDef sequence) {
+            if (reservation != null && reservation.isDecided()) {
+                remaining = reservation.isConfirmed() ? remaining : 0;
+                reservation = null;
+            }
+            SequenceOptions options = sequence.options();
+            if (reservation == null && (remaining == 0 || !options.equals(blockOptions))) {
+                long first = nextValue(sequence);
+                long steps = options.stepsAfter(first, blockSize - 1);
+                reservation = commit(new SequencePosition(first + steps * options.increment(), true));
+                remaining = steps + 1;
+                blockOptions = options;
+                blockSize = Math.min(2 * blockSize, MAX_BLOCK_SIZE);
+            }
+            return reservation;
+        }
+
+        long advance(SequenceDef sequence) {
+            position = new SequencePosition(nextValue(sequence), true);
+            remaining--;
+            return position.value();
+        }
+
+        private long nextValue(SequenceDef sequence) {
+            SequenceOptions options = sequence.options();
+            if (!position.called()) {
+                return position.value();
+            }
+            if (options.stepsAfter(position.value(), 1) == 1) {
+                return position.value() + options.increment();
+            }
+            boolean ascending = options.increment() > 0;
+            if (options.cycle()) {
+                return ascending ? options.min() : options.max();
+            }
+            throw new TarnException(
+                    ErrorCode.SEQUENCE_LIMIT_EXCEEDED,
+                    "nextval: reached " + (ascending ? "maximum" : "minimum") + " value of " + sequence.describe()
+                            + " (" + (ascending ? options.max() : options.min()) + ")");
+        }
+
+        synchronized PendingCommit moveTo(SequencePosition target) {
+            PendingCommit commit = commit(target);
+            position = target;
+            remaining = 0;
+            reservation = null;
+            blockSize = MIN_BLOCK_SIZE;
+            return commit;
+        }
+
+        synchronized void releaseBlock() {
+            if (remaining > 0) {
+                moveTo(position);
+            }
+        }
+
+        private PendingCommit commit(SequencePosition stored) {
+            return pipeline.prepare(new PositionCommit(id, stored, counters.keySet()), null);
+        }
+    }
+
+    /** A commit that stores one position and discards those of removed counters. */
+    private record PositionCommit(long counterId, SequencePosition position, Set<Long> liveCounterIds)
+            implements Preparation {
+        @Override
+        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+            Map<Long, SequencePosition> positions = new HashMap<>(tip.sequencePositions());
+            positions.keySet().retainAll(liveCounterIds);
+            positions.put(counterId, position);
+            return tip.withSequencePositions(positions);
+        }
+
+        @Override
+        public JournalRecord record() {
+            return CommitRecord.encode(Changes.ofCatalog(new CatalogChange.SetSequencePosition(counterId, position)));
+        }
+    }
+}
