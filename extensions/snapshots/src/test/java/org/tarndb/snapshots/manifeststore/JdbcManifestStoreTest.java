@@ -20,15 +20,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.manifest.ManifestClaim;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Tests SQL-specific behavior and concurrent writers on each database. */
+@Tag("both-tiers")
 class JdbcManifestStoreTest {
     private static final String BASE = "s3://bucket/orders/";
     private static final String HASH = "0123456789abcdef".repeat(4);
@@ -42,8 +45,12 @@ class JdbcManifestStoreTest {
         return new ManifestRow(base, version, path, 100 + version, HASH);
     }
 
+    static List<Database> databases() {
+        return ExternalPrograms.ENABLED ? List.of(Database.POSTGRESQL) : List.of(Database.TARN, Database.H2);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void roundTripsRows(Database database) throws IOException {
         try (JdbcManifestStore store = open(database)) {
             ManifestRow known =
@@ -61,7 +68,7 @@ class JdbcManifestStoreTest {
 
     /** A claim in the middle of a drop would leave a version without predecessors. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void concurrentClaimsAndDropsLeaveNoGaps(Database database) throws Exception {
         try (JdbcManifestStore store = open(database)) {
             CyclicBarrier barrier = new CyclicBarrier(WRITERS);
@@ -92,7 +99,7 @@ class JdbcManifestStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void exactlyOneWriterWinsEachVersion(Database database) throws Exception {
         int versions = 12;
         try (JdbcManifestStore store = open(database)) {
@@ -121,7 +128,7 @@ class JdbcManifestStoreTest {
 
     /** Writers list the tables in opposite orders. Retries are disabled so that a deadlock fails the test. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void multiTableClaimsDoNotDeadlock(Database database) throws Exception {
         int versions = 12;
         JdbcManifestStoreOptions once = Database.newTable().withAttempts(1);
@@ -147,7 +154,7 @@ class JdbcManifestStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void concurrentlyOpenedStoresShareTable(Database database) throws Exception {
         String url = database.newUrl();
         JdbcManifestStoreOptions options = Database.newTable();
@@ -164,7 +171,7 @@ class JdbcManifestStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void rejectsIncompatibleExistingTable(Database database) throws Exception {
         String url = database.newUrl();
         JdbcManifestStoreOptions options = Database.newTable();
@@ -178,7 +185,7 @@ class JdbcManifestStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void rejectsOversizedValuesAndInvalidClaims(Database database) throws IOException {
         try (JdbcManifestStore store = open(database)) {
             String longest = "\u00e9".repeat(1000);
@@ -200,7 +207,7 @@ class JdbcManifestStoreTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("databases")
     void rejectsUseAfterClose(Database database) throws IOException {
         JdbcManifestStore store = open(database);
         store.close();
