@@ -68,13 +68,17 @@ public final class TarnDriver implements Driver {
             throw invalidUrl("URL does not start with \"" + URL_PREFIX + "\"");
         }
         String[] parts = url.substring(URL_PREFIX.length()).split(";", -1);
+        // The messages do not quote the URL, which may contain a password.
+        if (parts[0].contains("?")) {
+            throw invalidUrl("URL must not contain a query string");
+        }
         ConnectionSettings settings = ConnectionSettings.of(parts[0]);
         for (int i = 1; i < parts.length; i++) {
             String[] pair = parts[i].split("=", 2);
             if (pair.length == 2) {
                 settings = settings.with(pair[0].strip(), pair[1].strip());
             } else if (!parts[i].isBlank()) {
-                throw invalidUrl("missing \"=\" after \"" + parts[i] + "\" in URL");
+                throw invalidUrl("missing \"=\" in property " + i + " of the URL");
             }
         }
         if (properties != null) {

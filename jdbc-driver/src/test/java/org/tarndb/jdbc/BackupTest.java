@@ -32,7 +32,7 @@ class BackupTest {
     Path temporary;
 
     private Connection connect(String name) throws SQLException {
-        return DriverManager.getConnection("jdbc:tarn:" + temporary.resolve(name));
+        return DriverManager.getConnection("jdbc:tarn:" + temporary.resolve(name) + ";allowed_locations=" + temporary);
     }
 
     private static void load(Connection connection) throws SQLException {
@@ -130,7 +130,7 @@ class BackupTest {
 
     @Test
     void backsUpInMemoryDatabase() throws SQLException {
-        try (Connection memory = Sql.connect()) {
+        try (Connection memory = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + temporary)) {
             load(memory);
             Sql.run(memory, "DELETE FROM account WHERE id >= 10");
             try (Statement statement = memory.createStatement()) {
@@ -148,7 +148,7 @@ class BackupTest {
         Path workingDirectory = Path.of("").toAbsolutePath();
         String home = System.getProperty("user.home");
         System.setProperty("user.home", temporary.toString());
-        try (Connection memory = Sql.connect()) {
+        try (Connection memory = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + temporary)) {
             Sql.run(memory, "CREATE TABLE t (id INT PRIMARY KEY)");
             assertEquals(
                     temporary.resolve("in/home").toString(),

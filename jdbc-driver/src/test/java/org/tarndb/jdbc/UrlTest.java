@@ -44,6 +44,8 @@ class UrlTest {
                 "jdbc:tarn:;sync=off",
                 "jdbc:tarn:tcp://host/db",
                 "jdbc:tarn:mem",
+                "jdbc:tarn:mem:?foo=1",
+                "jdbc:tarn:/d?sync=off",
                 "jdbc:h2:mem:x"
             })
     void rejectsInvalidAddress(String url) {
@@ -126,6 +128,6 @@ class UrlTest {
     void rejectsPropertyWithoutValue() {
         assertTrue(String.valueOf(assertRejected("jdbc:tarn:mem:;sync", ErrorCode.INVALID_URL)
                         .getMessage())
-                .contains("\"sync\""));
+                .contains("missing \"=\" in property 1"));
     }
 }

@@ -10,6 +10,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalStatistics;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
@@ -89,6 +90,11 @@ public final class Database implements AutoCloseable {
 
     public Env env() {
         return runtime.env;
+    }
+
+    /** Returns the policy under which publications run in the background. */
+    public ExternalAccess externalAccess() {
+        return runtime.externalAccess;
     }
 
     /** Begins a transaction that cannot evaluate CHECK constraints or column defaults. */

@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.SyncPolicy;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
@@ -14,6 +15,7 @@ import org.tarndb.txn.quorum.Quorum;
  * @param quorum the quorum for synchronous commits, or null to treat them as asynchronous
  * @param checkpointJournalBytes the journal size that always triggers a checkpoint; must be positive
  * @param memoryLimitBytes the limit for write sets, locks and the version history; must be positive
+ * @param externalAccess the policy under which publications run in the background
  */
 public record DatabaseOptions(
         SyncPolicy sync,
@@ -21,7 +23,8 @@ public record DatabaseOptions(
         Duration limboTimeout,
         @Nullable Quorum quorum,
         long checkpointJournalBytes,
-        long memoryLimitBytes) {
+        long memoryLimitBytes,
+        ExternalAccess externalAccess) {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     public DatabaseOptions {
@@ -49,32 +52,41 @@ public record DatabaseOptions(
                 Duration.ofSeconds(5),
                 null,
                 64L << 20,
-                Runtime.getRuntime().maxMemory() / 4);
+                Runtime.getRuntime().maxMemory() / 4,
+                ExternalAccess.NONE);
     }
 
     public DatabaseOptions withSync(SyncPolicy newSync) {
         return new DatabaseOptions(
-                newSync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes);
+                newSync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withLockTimeout(Duration timeout) {
-        return new DatabaseOptions(sync, timeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes);
+        return new DatabaseOptions(
+                sync, timeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withLimboTimeout(Duration timeout) {
-        return new DatabaseOptions(sync, lockTimeout, timeout, quorum, checkpointJournalBytes, memoryLimitBytes);
+        return new DatabaseOptions(
+                sync, lockTimeout, timeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withQuorum(@Nullable Quorum newQuorum) {
         return new DatabaseOptions(
-                sync, lockTimeout, limboTimeout, newQuorum, checkpointJournalBytes, memoryLimitBytes);
+                sync, lockTimeout, limboTimeout, newQuorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withCheckpointJournalBytes(long bytes) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, quorum, bytes, memoryLimitBytes);
+        return new DatabaseOptions(sync, lockTimeout, limboTimeout, quorum, bytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withMemoryLimitBytes(long bytes) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, bytes);
+        return new DatabaseOptions(
+                sync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, bytes, externalAccess);
+    }
+
+    public DatabaseOptions withExternalAccess(ExternalAccess access) {
+        return new DatabaseOptions(
+                sync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, access);
     }
 }

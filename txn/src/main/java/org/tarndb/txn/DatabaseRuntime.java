@@ -14,6 +14,7 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalOptions;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.PendingCommit;
@@ -38,6 +39,7 @@ import org.tarndb.txn.statement.TransactionContext;
 final class DatabaseRuntime {
     final String name;
     final Env env;
+    final ExternalAccess externalAccess;
     final MemoryAccount memory;
     final VersionHistory history;
     final CommitPipeline pipeline;
@@ -69,6 +71,7 @@ final class DatabaseRuntime {
         DatabaseVersion version = initial.version();
         this.name = name;
         this.env = env;
+        this.externalAccess = options.externalAccess();
         this.journal = journal;
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();

@@ -20,7 +20,13 @@ public enum ConnectionProperty {
             "read_committed",
             "repeatable_read",
             "serializable"),
-    READ_ONLY("read_only", false, "false", "Whether the connection starts read-only", "false", "true"),
+    READ_ONLY("read_only", false, "false", "Whether the connection is read-only", "false", "true"),
+    CREATE("create", false, "true", "Whether to create the database if it does not exist", "true", "false"),
+    ALLOWED_LOCATIONS(
+            "allowed_locations",
+            false,
+            "",
+            "Comma-separated directories and URI prefixes that SQL may read and write, or * for all"),
     SYNC(
             "sync",
             true,

@@ -1,10 +1,12 @@
 package org.tarndb.planner.api;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.quorum.Quorum;
 
 /**
@@ -16,10 +18,10 @@ public final class ConnectionSettings {
     public static final String MEMORY_PREFIX = "mem:";
 
     private final String address;
-    private final Map<ConnectionProperty, String> properties;
+    private final Map<String, String> properties;
     private final @Nullable Quorum quorum;
 
-    private ConnectionSettings(String address, Map<ConnectionProperty, String> properties, @Nullable Quorum quorum) {
+    private ConnectionSettings(String address, Map<String, String> properties, @Nullable Quorum quorum) {
         this.address = address;
         this.properties = properties;
         this.quorum = quorum;
@@ -36,26 +38,28 @@ public final class ConnectionSettings {
     }
 
     /**
-     * Returns a copy with a {@link ConnectionProperty} set. The name is case-insensitive.
+     * Returns a copy with a {@link ConnectionProperty} or a {@linkplain #storeProperties store property} set. The name
+     * is case-insensitive.
      *
      * @throws TarnException if the property is unknown or already has a different value
      */
     public ConnectionSettings with(String name, String value) {
         ConnectionProperty property = ConnectionProperty.find(name);
-        if (property == null) {
+        String key = property == null ? name.toLowerCase(Locale.ROOT) : property.key();
+        if (property == null && !ExternalAccess.isStoreProperty(key)) {
             ConnectionProperty similar = ConnectionProperty.findSimilar(name);
             throw new TarnException(ErrorCode.INVALID_PROPERTY, "unrecognized connection property \"" + name + "\"")
-                    .withDetail("Available properties: " + ConnectionProperty.allKeys() + ".")
+                    .withDetail("Available properties: " + ConnectionProperty.allKeys()
+                            + ", manifest_store.NAME, object_store.NAME.OPTION.")
                     .withHint(similar == null ? null : "Did you mean \"" + similar.key() + "\"?");
         }
-        Map<ConnectionProperty, String> updated = new HashMap<>(properties);
-        String previous = updated.putIfAbsent(property, value);
+        Map<String, String> updated = new HashMap<>(properties);
+        String previous = updated.putIfAbsent(key, value);
         if (previous != null && !previous.equalsIgnoreCase(value)) {
             throw new TarnException(
-                            ErrorCode.INVALID_PROPERTY,
-                            "conflicting values for connection property \"" + property.key() + "\"")
+                            ErrorCode.INVALID_PROPERTY, "conflicting values for connection property \"" + key + "\"")
                     .withDetail(
-                            property == ConnectionProperty.PASSWORD
+                            property == null || property == ConnectionProperty.PASSWORD
                                     ? null
                                     : "The values are \"" + previous + "\" and \"" + value + "\".");
         }
@@ -84,11 +88,18 @@ public final class ConnectionSettings {
 
     /** Returns whether a property was set explicitly. */
     public boolean isSet(ConnectionProperty property) {
-        return properties.containsKey(property);
+        return properties.containsKey(property.key());
     }
 
     /** Returns a property's value, or its default. */
     public String value(ConnectionProperty property) {
-        return properties.getOrDefault(property, property.defaultValue());
+        return properties.getOrDefault(property.key(), property.defaultValue());
+    }
+
+    /** Returns the {@code manifest_store.name} and {@code object_store.name.option} properties, which may be secret. */
+    public Map<String, String> storeProperties() {
+        Map<String, String> stores = new HashMap<>(properties);
+        stores.keySet().removeIf(key -> !ExternalAccess.isStoreProperty(key));
+        return stores;
     }
 }

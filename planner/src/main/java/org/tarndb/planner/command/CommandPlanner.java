@@ -2,7 +2,6 @@ package org.tarndb.planner.command;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +39,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
-import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.recovery.BackupResult;
@@ -241,24 +238,13 @@ public final class CommandPlanner {
     /** Copies the latest confirmed version to a directory and returns one summary row. */
     private static CommandPlan backup(Backup node) {
         return Command.withResult("BACKUP", BACKUP_COLUMNS, session -> {
-            BackupResult result = session.database().backup(backupDirectory(node), session.cancellation());
+            Path directory = session.context()
+                    .externalAccess()
+                    .directoryToWrite(node.directory(), session.database().env().files());
+            BackupResult result = session.database().backup(directory, session.cancellation());
             List<@Nullable Object[]> rows = new ArrayList<>();
             rows.add(new @Nullable Object[] {result.directory().toString(), result.csn(), result.sizeBytes()});
             return new ListRows(BACKUP_COLUMNS, rows);
         });
-    }
-
-    private static Path backupDirectory(Backup node) {
-        if (node.directory().isBlank()) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "backup directory must not be empty");
-        }
-        try {
-            return UserPath.of(node.directory());
-        } catch (InvalidPathException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "invalid backup directory \"" + node.directory() + "\": " + e.getReason(),
-                    e);
-        }
     }
 }

@@ -112,6 +112,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void begin(TransactionModes modes) {
+        session.requireAccessMode(modes.readOnly());
         session.transaction().begin(isolation(modes), modes.readOnly(), modes.synchronous());
         setNextDurability(modes);
     }
@@ -143,6 +144,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void setNextModes(TransactionModes modes) {
+        session.requireAccessMode(modes.readOnly());
         session.transaction().setNext(isolation(modes), modes.readOnly(), modes.synchronous());
         setNextDurability(modes);
     }
@@ -162,7 +164,7 @@ final class CommandSession implements SessionControl {
         }
         Boolean readOnly = modes.readOnly();
         if (readOnly != null) {
-            session.setReadOnly(readOnly);
+            session.setAccessMode(readOnly);
         }
         if (modes.synchronous() != null) {
             session.transaction().setSessionSynchronous(modes.synchronous());
@@ -208,6 +210,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void shutdown() {
+        requireWritable("SHUTDOWN");
         session.engine().shutdown();
     }
 }

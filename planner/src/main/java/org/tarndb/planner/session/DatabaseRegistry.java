@@ -14,11 +14,14 @@ import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.access.ExternalAccess;
 
 /** The {@link SessionFactory} implementation, which tracks the databases open in this class loader. Thread-safe. */
 public final class DatabaseRegistry implements SessionFactory {
@@ -65,7 +68,12 @@ public final class DatabaseRegistry implements SessionFactory {
 
     private static DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed) {
         Path path = parsed.directory();
+        if (path != null && !parsed.create()) {
+            DatabaseFiles.requireExists(
+                    FileSystem.local(), path.toAbsolutePath().normalize());
+        }
         Path directory = path == null ? null : createDirectory(path);
+        ExternalAccess access = parsed.access().protecting(directory);
         String key = directory == null ? settings.address() : directory.toString();
         Opener opener = (address, options) -> directory == null
                 ? Database.openInMemory(address, Env.system(), options)
@@ -75,7 +83,7 @@ public final class DatabaseRegistry implements SessionFactory {
             SharedDatabase database = isPrivate(settings)
                     ? new SharedDatabase(key, opener)
                     : DATABASES.computeIfAbsent(key, k -> new SharedDatabase(k, opener));
-            DefaultSession session = database.connect(settings, parsed);
+            DefaultSession session = database.connect(settings, parsed, access);
             if (session != null) {
                 return session;
             }
@@ -152,7 +160,7 @@ public final class DatabaseRegistry implements SessionFactory {
 
         /** Opens a session, and on the first call the database. Returns null if the database has been closed. */
         @Nullable
-        DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed) {
+        DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed, ExternalAccess access) {
             lock.lock();
             try {
                 if (closed) {
@@ -160,14 +168,18 @@ public final class DatabaseRegistry implements SessionFactory {
                 }
                 List<String> warnings = List.of();
                 if (engine == null) {
-                    engine = new SqlEngine(opener.open(settings.address(), parsed.options()), this::close);
+                    if (settings.isInMemory() && !parsed.create()) {
+                        throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + key + "\" does not exist");
+                    }
+                    DatabaseOptions options = parsed.options().withExternalAccess(access);
+                    engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     openedWith = settings;
                     keepOpen = parsed.keepOpen() || (settings.isInMemory() && !isPrivate(settings));
                     warnings = engine.database().recoveryWarnings();
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
                 }
-                DefaultSession session = engine.openSession(warnings, this::release);
+                DefaultSession session = engine.openSession(access, warnings, this::release);
                 references++;
                 return session;
             } catch (RuntimeException | Error e) {

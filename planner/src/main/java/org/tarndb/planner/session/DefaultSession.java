@@ -30,6 +30,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
@@ -46,6 +47,8 @@ public final class DefaultSession implements Session {
     private final SessionSettings settings;
     private final List<String> startupWarnings;
     private final Runnable onClose;
+    private final ExternalAccess access;
+    private final ExternalAccess readOnlyAccess;
 
     /** The parent of every statement's cancellation. Canceled when the session ends. */
     private final Cancellation sessionCancellation = new Cancellation();
@@ -53,9 +56,14 @@ public final class DefaultSession implements Session {
     private IndexBuildListener buildListener = progress -> {};
     private Consumer<String> warnings = message -> {};
 
+    /** Whether the application, rather than a statement, made the session read-only. */
+    private boolean readOnlyConnection;
+
     private boolean closed;
 
-    DefaultSession(SqlEngine engine, List<String> startupWarnings, Runnable onClose) {
+    DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
+        this.access = access;
+        this.readOnlyAccess = access.asReadOnly();
         this.startupWarnings = startupWarnings;
         this.onClose = onClose;
         this.engine = engine;
@@ -251,7 +259,7 @@ public final class DefaultSession implements Session {
         if (current.isReadOnly()) {
             throw new TarnException(
                             ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
-                    .withHint("Start the transaction with READ WRITE.");
+                    .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
     }
 
@@ -266,7 +274,13 @@ public final class DefaultSession implements Session {
     }
 
     private StatementContext context(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(engine.database(), settings.info(), parameters, cancellation, warnings);
+        return new StatementContext(
+                engine.database(),
+                settings.info(),
+                parameters,
+                cancellation,
+                warnings,
+                readOnly() ? readOnlyAccess : access);
     }
 
     private DefaultPreparedSql requireOwned(PreparedSql statement) {
@@ -377,6 +391,22 @@ public final class DefaultSession implements Session {
     public void setReadOnly(boolean readOnly) {
         requireOpen();
         transaction.setSessionReadOnly(readOnly);
+        readOnlyConnection = readOnly;
+    }
+
+    /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */
+    void setAccessMode(@Nullable Boolean readOnly) {
+        requireAccessMode(readOnly);
+        transaction.setSessionReadOnly(readOnly == null ? readOnlyConnection : readOnly);
+    }
+
+    /** Keeps SQL from lifting a restriction that the application has imposed. */
+    void requireAccessMode(@Nullable Boolean readOnly) {
+        if (readOnlyConnection && Boolean.FALSE.equals(readOnly)) {
+            throw new TarnException(
+                    ErrorCode.READ_ONLY_TRANSACTION,
+                    "cannot set transaction read-write mode on a read-only connection");
+        }
     }
 
     SessionTransaction transaction() {

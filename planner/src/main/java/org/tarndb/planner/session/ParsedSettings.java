@@ -15,6 +15,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -29,9 +30,9 @@ record ParsedSettings(
         IsolationLevel isolation,
         @Nullable String schema,
         boolean readOnly,
-        boolean keepOpen) {
-    /** Requires two characters, so that a Windows drive letter is not mistaken for a scheme. */
-    private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:");
+        boolean keepOpen,
+        boolean create,
+        ExternalAccess access) {
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(B|KB|MB|GB)");
@@ -55,15 +56,16 @@ record ParsedSettings(
                         ? settings.value(ConnectionProperty.SCHEMA).toLowerCase(Locale.ROOT)
                         : null,
                 parseBoolean(settings, ConnectionProperty.READ_ONLY),
-                parseBoolean(settings, ConnectionProperty.KEEP_OPEN));
+                parseBoolean(settings, ConnectionProperty.KEEP_OPEN),
+                parseBoolean(settings, ConnectionProperty.CREATE),
+                ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
+                        .withStores(settings.storeProperties()));
     }
 
     private static Path parseDirectory(String address) {
         String message = "invalid database address \"" + address + "\"";
         // A bare "mem" or an unknown scheme is more likely a mistake than a directory name.
-        if (address.isBlank()
-                || address.equalsIgnoreCase("mem")
-                || SCHEME.matcher(address).lookingAt()) {
+        if (address.isBlank() || address.equalsIgnoreCase("mem") || UserPath.hasScheme(address)) {
             throw new TarnException(ErrorCode.INVALID_URL, message)
                     .withHint("Use a directory path, \"mem:\" or \"mem:name\". Start an ambiguous path with \"./\".");
         }

@@ -121,7 +121,7 @@ final class SessionSettings {
             case "time_zone" -> setTimeZone(value == null ? "LOCAL" : value);
             case "transaction_durability" ->
                 session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : parseDurability(value));
-            case "transaction_read_only" -> session.setReadOnly(value != null && parseBoolean(name, value));
+            case "transaction_read_only" -> session.setAccessMode(value == null ? null : parseBoolean(name, value));
             case "transaction_isolation" ->
                 session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : parseIsolation(value));
             default ->

@@ -14,6 +14,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -55,11 +56,11 @@ public final class SqlEngine implements AutoCloseable {
      * @throws TarnException with {@code DATABASE_CLOSED} if the engine is closed
      */
     public DefaultSession openSession() {
-        return openSession(List.of(), () -> {});
+        return openSession(database.externalAccess(), List.of(), () -> {});
     }
 
-    DefaultSession openSession(List<String> startupWarnings, Runnable onClose) {
-        DefaultSession session = new DefaultSession(this, startupWarnings, onClose);
+    DefaultSession openSession(ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
+        DefaultSession session = new DefaultSession(this, access, startupWarnings, onClose);
         sessions.add(session);
         // Check after adding, so that a concurrent close() either stops this session or is detected here.
         if (closed) {

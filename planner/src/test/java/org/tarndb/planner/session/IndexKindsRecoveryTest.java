@@ -14,6 +14,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 
@@ -23,7 +24,10 @@ class IndexKindsRecoveryTest {
     private Path directory;
 
     private static void withDatabase(Path path, Consumer<Client> action) {
-        try (Database database = Database.open(path, Env.system(), DatabaseOptions.defaults());
+        try (Database database = Database.open(
+                        path,
+                        Env.system(),
+                        DatabaseOptions.defaults().withExternalAccess(ExternalAccess.allowing("*")));
                 SqlEngine engine = new SqlEngine(database, () -> {});
                 Client client = new Client(engine)) {
             action.accept(client);

@@ -76,6 +76,14 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
+    /** Throws CANNOT_CONNECT unless the directory contains a database. Does not write or lock anything. */
+    public static void requireExists(FileSystem files, Path directory) {
+        requireUsable(files, directory);
+        if (!files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
+            throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
+        }
+    }
+
     private static DatabaseFiles read(FileSystem files, Path directory, FileLease lease) {
         UUID id = DatabaseIdentity.read(files, directory);
         requireDirectory(files, directory.resolve(JOURNAL_NAME));
@@ -92,10 +100,7 @@ public final class DatabaseFiles implements AutoCloseable {
     public static DatabaseFiles openExisting(Env env, Path path) {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
-        requireUsable(files, directory);
-        if (!files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
-            throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
-        }
+        requireExists(files, directory);
         FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
         try {
             return read(files, directory, lease);

@@ -1,9 +1,18 @@
 package org.tarndb.storage.env;
 
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Parsing of user-supplied paths. */
 public final class UserPath {
+    /** Requires two characters, so that a Windows drive letter is not mistaken for a scheme. */
+    private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:");
+
     private UserPath() {}
 
     /**
@@ -16,5 +25,42 @@ public final class UserPath {
             return Path.of(System.getProperty("user.home"), text.substring(1));
         }
         return Path.of(text);
+    }
+
+    /** Returns whether the text starts with a URI scheme. */
+    public static boolean hasScheme(String text) {
+        return SCHEME.matcher(text).lookingAt();
+    }
+
+    /**
+     * Parses a URI or a local path.
+     *
+     * @throws IllegalArgumentException if the text is neither
+     */
+    public static URI toUri(String text) {
+        return hasScheme(text) ? URI.create(text) : of(text).toUri();
+    }
+
+    /**
+     * Normalizes a local path and then resolves its symbolic links. The path need not exist.
+     *
+     * @return the real path, or null if it cannot be determined, for example because a link is dangling
+     */
+    public static @Nullable Path resolveLinks(Path path) {
+        Path absolute = path.toAbsolutePath().normalize();
+        Path resolved = absolute.getRoot();
+        if (resolved == null) {
+            return null;
+        }
+        for (int i = 0; i < absolute.getNameCount(); i++) {
+            Path next = resolved.resolve(absolute.getName(i));
+            try {
+                resolved = next.toRealPath();
+            } catch (IOException e) {
+                boolean missing = Files.notExists(next, LinkOption.NOFOLLOW_LINKS) || Files.isRegularFile(resolved);
+                return missing ? resolved.resolve(absolute.subpath(i, absolute.getNameCount())) : null;
+            }
+        }
+        return resolved;
     }
 }

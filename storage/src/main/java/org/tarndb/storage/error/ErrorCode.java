@@ -32,6 +32,8 @@ public enum ErrorCode {
     INVALID_INDEX(1020, "07009", false),
     /** The cursor is not positioned on a row. */
     INVALID_CURSOR_STATE(1021, "24000", false),
+    /** The external-access policy denies a location or a store. */
+    INSUFFICIENT_PRIVILEGE(1090, "42501", false),
     UNDEFINED_PARAMETER(1070, "42P02", false),
     STATEMENT_TOO_COMPLEX(1071, "54001", false),
     CHARACTER_NOT_IN_REPERTOIRE(1072, "22021", false),

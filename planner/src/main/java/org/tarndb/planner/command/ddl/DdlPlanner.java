@@ -299,6 +299,7 @@ public final class DdlPlanner {
     /** Changes the settings of a running build. */
     private static CommandPlan alterIndexOptions(AlterIndexOptions node, String schema) {
         return Command.of("ALTER INDEX", session -> {
+            session.requireWritable("ALTER INDEX ... SET");
             UnaryOperator<BuildSettings> change = IndexOptions.parseChanges(node.options());
             OnlineBuilds.require(session, node.name(), schema).alter(change, session.cancellation());
         });

@@ -20,6 +20,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
@@ -37,6 +38,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private final Cancellation cancellation;
     private final VersionHistory history;
     private final Consumer<String> warnings;
+    private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
@@ -51,13 +53,20 @@ public final class StatementContext implements EvaluationContext, VersionResolve
             SessionInfo session,
             Parameters parameters,
             Cancellation cancellation,
-            Consumer<String> warnings) {
+            Consumer<String> warnings,
+            ExternalAccess externalAccess) {
         this.env = database.env();
         this.history = database.history();
         this.session = session;
         this.parameters = parameters;
         this.cancellation = cancellation;
         this.warnings = warnings;
+        this.externalAccess = externalAccess;
+    }
+
+    /** Returns the session's policy for files and stores outside the database. */
+    public ExternalAccess externalAccess() {
+        return externalAccess;
     }
 
     @Override
