@@ -14,6 +14,13 @@
   <properties>
     <module.name>org.tarndb.storage</module.name>
   </properties>
+  <dependencies>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <version>${jackson-databind.version}</version>
+    </dependency>
+  </dependencies>
   <build>
     <plugins>
       <plugin>

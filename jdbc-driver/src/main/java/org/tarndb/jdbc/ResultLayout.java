@@ -20,15 +20,16 @@ final class ResultLayout {
     private final ColumnReader[] readers;
     private @Nullable Map<String, Integer> indexByLabel;
 
-    private ResultLayout(List<ResultColumn> columns) {
+    private ResultLayout(TarnConnection connection, List<ResultColumn> columns) {
         this.columns = columns;
-        this.readers =
-                columns.stream().map(column -> ColumnReader.of(column.type())).toArray(ColumnReader[]::new);
+        this.readers = columns.stream()
+                .map(column -> ColumnReader.of(column.type(), connection.valueOwner()))
+                .toArray(ColumnReader[]::new);
     }
 
     /** Returns {@code cached} if it was created for the same column list, or else a new instance. */
-    static ResultLayout of(List<ResultColumn> columns, @Nullable ResultLayout cached) {
-        return cached != null && cached.columns == columns ? cached : new ResultLayout(columns);
+    static ResultLayout of(TarnConnection connection, List<ResultColumn> columns, @Nullable ResultLayout cached) {
+        return cached != null && cached.columns == columns ? cached : new ResultLayout(connection, columns);
     }
 
     List<ResultColumn> columns() {

@@ -18,6 +18,7 @@ import java.sql.SQLXML;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Struct;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -27,10 +28,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.convert.ArrayValue;
 import org.tarndb.jdbc.convert.BinaryLob;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
@@ -585,7 +588,22 @@ final class TarnConnection implements Connection, JdbcWrapper {
 
     @Override
     public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
-        throw SqlErrors.notSupported("type ARRAY");
+        requireOpen();
+        return ArrayValue.create(typeName, elements, valueOwner());
+    }
+
+    ArrayValue.Owner valueOwner() {
+        return new ArrayValue.Owner() {
+            @Override
+            public ZoneId zone() {
+                return session.zone();
+            }
+
+            @Override
+            public ResultSet newResultSet(Rows rows) {
+                return new TarnResultSet(TarnConnection.this, rows);
+            }
+        };
     }
 
     @Override

@@ -59,7 +59,7 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
 
     @Override
     public String getParameterTypeName(int parameter) throws SQLException {
-        return type(parameter).kind().sqlName();
+        return type(parameter).shortName();
     }
 
     @Override

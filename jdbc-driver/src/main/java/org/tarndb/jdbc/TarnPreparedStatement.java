@@ -239,7 +239,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setByte(int index, byte value) throws SQLException {
-        set(index, SqlType.TINYINT, (long) value);
+        set(index, SqlType.SMALLINT, (long) value);
     }
 
     @Override
@@ -269,7 +269,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setBigDecimal(int index, @Nullable BigDecimal value) throws SQLException {
-        setNullable(index, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0), value);
+        setNullable(index, SqlType.NUMERIC, value);
     }
 
     @Override
@@ -284,7 +284,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setBytes(int index, byte @Nullable [] value) throws SQLException {
-        set(index, SqlType.VARBINARY, value == null ? null : value.clone());
+        set(index, SqlType.BYTEA, value == null ? null : value.clone());
     }
 
     @Override
@@ -294,10 +294,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setDate(int index, @Nullable Date value, @Nullable Calendar calendar) throws SQLException {
-        set(
-                index,
-                SqlType.DATE,
-                value == null ? null : LegacyDates.toLocalDate(value, calendar).toEpochDay());
+        setNullable(index, SqlType.DATE, value == null ? null : LegacyDates.toLocalDate(value, calendar));
     }
 
     @Override
@@ -310,7 +307,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
         if (value == null) {
             set(index, SqlType.TIME, null);
         } else {
-            set(index, JavaValues.ofTime(LegacyDates.toLocalTime(value, calendar)));
+            set(index, JavaValues.of(LegacyDates.toLocalTime(value, calendar)));
         }
     }
 
@@ -323,14 +320,23 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     public void setTimestamp(int index, @Nullable Timestamp value, @Nullable Calendar calendar) throws SQLException {
         if (value == null) {
             set(index, SqlType.TIMESTAMP, null);
+        } else if (index > 0
+                && index <= parameters.count()
+                && prepared.parameterTypes().get(index - 1).dependsOnZone()) {
+            // A Timestamp is an instant, which must not shift with the calendar or the session time zone.
+            set(index, JavaValues.of(LegacyDates.toOffsetDateTime(value)));
         } else {
-            set(index, JavaValues.ofTimestamp(LegacyDates.toLocalDateTime(value, calendar)));
+            set(index, JavaValues.of(LegacyDates.toLocalDateTime(value, calendar)));
         }
     }
 
     @Override
     public void setObject(int index, @Nullable Object value) throws SQLException {
-        set(index, JavaValues.of(value));
+        if (value instanceof Timestamp timestamp) {
+            setTimestamp(index, timestamp);
+        } else {
+            set(index, JavaValues.of(value));
+        }
     }
 
     @Override
@@ -365,7 +371,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     }
 
     private void setBinary(int index, @Nullable InputStream stream, long length) throws SQLException {
-        set(index, SqlType.VARBINARY, stream == null ? null : JavaValues.readBytes(stream, length));
+        set(index, SqlType.BYTEA, stream == null ? null : JavaValues.readBytes(stream, length));
     }
 
     private void setAscii(int index, @Nullable InputStream stream, long length) throws SQLException {
@@ -469,7 +475,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setBlob(int index, @Nullable Blob value) throws SQLException {
-        setNullable(index, SqlType.VARBINARY, value);
+        setNullable(index, SqlType.BYTEA, value);
     }
 
     @Override
@@ -489,7 +495,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public void setArray(int index, @Nullable Array value) throws SQLException {
-        throw SqlErrors.notSupported("type ARRAY");
+        setObject(index, value);
     }
 
     @Override

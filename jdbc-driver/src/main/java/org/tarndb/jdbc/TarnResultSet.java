@@ -98,7 +98,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     /** Creates a forward-only result set for metadata, which belongs to no statement. */
     TarnResultSet(TarnConnection connection, Rows rows) {
-        this(connection, null, rows, ResultLayout.of(rows.columns(), null), 0, false, Cancellation.never());
+        this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 0, false, Cancellation.never());
     }
 
     @Override
@@ -589,7 +589,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     @Override
     public @Nullable Array getArray(int column) throws SQLException {
-        throw SqlErrors.notSupported("type ARRAY");
+        return getObject(column, Array.class);
     }
 
     @Override

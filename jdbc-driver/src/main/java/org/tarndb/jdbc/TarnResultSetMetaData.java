@@ -9,7 +9,6 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** The names and types of a result's columns. */
 final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
@@ -69,7 +68,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public String getColumnTypeName(int column) throws SQLException {
-        return type(column).kind().sqlName();
+        return type(column).shortName();
     }
 
     @Override
@@ -109,7 +108,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public boolean isSearchable(int column) throws SQLException {
-        return type(column).kind() != TypeKind.NULL;
+        return type(column).isComparable();
     }
 
     @Override

@@ -112,7 +112,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
         Rows rows = result.rows();
         updateCount = result.updateCount();
         if (rows != null) {
-            ResultLayout columns = ResultLayout.of(rows.columns(), layout);
+            ResultLayout columns = ResultLayout.of(connection, rows.columns(), layout);
             layout = columns;
             resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current);
         }

@@ -286,7 +286,7 @@ class ConnectionTest {
     @Test
     void rejectsUnsupportedFeatures() {
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.prepareCall("{call p()}"));
-        assertThrows(SQLFeatureNotSupportedException.class, () -> connection.createArrayOf("INT", new Object[0]));
+
         assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.createStruct("S", new Object[0]));
         assertThrows(

@@ -56,13 +56,13 @@ class TypesTest {
         "bi BIGINT",
         "de DECIMAL(20, 4)",
         "re REAL",
-        "do DOUBLE PRECISION",
+        "dp DOUBLE PRECISION",
         "ch CHAR(5)",
         "vc VARCHAR(100)",
         "bn BINARY(3)",
         "vb VARBINARY(100)",
         "da DATE",
-        "tm TIME(9)",
+        "tm TIME",
         "ts TIMESTAMP(6)",
         "tz TIMESTAMP(6) WITH TIME ZONE",
         "u UUID",
@@ -130,9 +130,9 @@ class TypesTest {
                 Arguments.of("de", "2.25", Double.class, 2.25),
                 Arguments.of("re", 0.1f, Float.class, 0.1f),
                 Arguments.of("re", 0.1f, Object.class, 0.1f),
-                Arguments.of("do", 0.1, Double.class, 0.1),
-                Arguments.of("do", Double.MIN_VALUE, Object.class, Double.MIN_VALUE),
-                Arguments.of("do", 3, Integer.class, 3),
+                Arguments.of("dp", 0.1, Double.class, 0.1),
+                Arguments.of("dp", Double.MIN_VALUE, Object.class, Double.MIN_VALUE),
+                Arguments.of("dp", 3, Integer.class, 3),
                 Arguments.of("ch", "abc", String.class, "abc  "),
                 Arguments.of("vc", "", String.class, ""),
                 Arguments.of(
@@ -158,7 +158,7 @@ class TypesTest {
                         "tm",
                         LocalTime.of(23, 59, 58, 123_456_789),
                         LocalTime.class,
-                        LocalTime.of(23, 59, 58, 123_456_789)),
+                        LocalTime.of(23, 59, 58, 123_456_000)),
                 Arguments.of(
                         "tm",
                         java.sql.Time.valueOf("23:59:58"),
@@ -174,15 +174,15 @@ class TypesTest {
                         LocalDateTime.of(1960, 1, 1, 0, 0, 0, 1000),
                         LocalDateTime.class,
                         LocalDateTime.of(1960, 1, 1, 0, 0, 0, 1000)),
-                Arguments.of("tz", offset, OffsetDateTime.class, offset),
-                Arguments.of("tz", offset, Object.class, offset),
+                Arguments.of("tz", offset, OffsetDateTime.class, offset.withOffsetSameInstant(ZoneOffset.UTC)),
+                Arguments.of("tz", offset, Object.class, offset.withOffsetSameInstant(ZoneOffset.UTC)),
                 Arguments.of("tz", offset, Instant.class, offset.toInstant()),
                 Arguments.of("tz", offset, Timestamp.class, Timestamp.from(offset.toInstant())),
                 Arguments.of(
                         "tz",
                         DATE_TIME.atZone(ZoneId.of("Asia/Tokyo")),
                         OffsetDateTime.class,
-                        DATE_TIME.atOffset(ZoneOffset.ofHours(9))),
+                        DATE_TIME.minusHours(9).atOffset(ZoneOffset.UTC)),
                 Arguments.of(
                         "tz",
                         Instant.parse("2024-01-01T00:00:00Z"),
@@ -246,7 +246,7 @@ class TypesTest {
         try (ResultSet rows = store("re", s -> s.setFloat(1, 0.1f))) {
             assertEquals(0.1f, rows.getFloat(1));
         }
-        try (ResultSet rows = store("do", s -> s.setDouble(1, 0.1))) {
+        try (ResultSet rows = store("dp", s -> s.setDouble(1, 0.1))) {
             assertEquals(0.1, rows.getDouble(1));
         }
         try (ResultSet rows = store("de", s -> s.setBigDecimal(1, new BigDecimal("-0.0001")))) {
@@ -263,7 +263,7 @@ class TypesTest {
                 assertArrayEquals(value, (byte[]) rows.getObject(1));
                 assertArrayEquals(value, rows.getBinaryStream(1).readAllBytes());
                 assertArrayEquals(value, rows.getBlob(1).getBytes(1, 3));
-                assertEquals("00ff7f", rows.getString(1));
+                assertEquals("\\x00ff7f", rows.getString(1));
             }
         }
         try (ResultSet rows = store("vb", s -> s.setBinaryStream(1, new ByteArrayInputStream(value), 2))) {
@@ -335,7 +335,7 @@ class TypesTest {
 
     @Test
     void rejectsValuesThatDoNotFitColumn() {
-        assertState("22003", () -> store("ti", s -> s.setInt(1, 128)));
+
         assertState("22003", () -> store("si", s -> s.setInt(1, 32768)));
         assertState("22003", () -> store("i", s -> s.setDouble(1, 1e10)));
         assertState("22003", () -> store("de", s -> s.setBigDecimal(1, new BigDecimal("12345678901234567"))));
@@ -344,7 +344,7 @@ class TypesTest {
         assertState("22001", () -> store("vc", s -> s.setString(1, "x".repeat(101))));
         assertState(
                 "22001", () -> store("vb", s -> s.setBytes(1, "x".repeat(101).getBytes(StandardCharsets.US_ASCII))));
-        assertState("22018", () -> store("u", s -> s.setString(1, "no uuid")));
-        assertState("22018", () -> store("i", s -> s.setString(1, "abc")));
+        assertState("22P02", () -> store("u", s -> s.setString(1, "no uuid")));
+        assertState("22P02", () -> store("i", s -> s.setString(1, "abc")));
     }
 }

@@ -23,6 +23,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -32,15 +33,18 @@ import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /**
  * A converter from one SQL type to the Java types that JDBC allows for it (JDBC 4.3, table B-6). Immutable.
@@ -64,6 +68,8 @@ public final class ColumnReader {
             Map.entry(String.class, ColumnReader::readString),
             Map.entry(byte[].class, ColumnReader::readBytes),
             Map.entry(UUID.class, ColumnReader::readUuid),
+            Map.entry(Duration.class, ColumnReader::readDuration),
+            Map.entry(Period.class, ColumnReader::readPeriod),
             Map.entry(LocalDate.class, ColumnReader::readDate),
             Map.entry(LocalTime.class, ColumnReader::readTime),
             Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
@@ -105,22 +111,34 @@ public final class ColumnReader {
     private final SqlType type;
     private final TypeKind kind;
 
-    private ColumnReader(SqlType type) {
+    private final ArrayValue.@Nullable Owner owner;
+
+    private ColumnReader(SqlType type, ArrayValue.@Nullable Owner owner) {
+        this.owner = owner;
         this.type = type;
         this.kind = type.kind();
     }
 
-    public static ColumnReader of(SqlType type) {
-        return new ColumnReader(type);
+    public static ColumnReader of(SqlType type, ArrayValue.Owner owner) {
+        return new ColumnReader(type, owner);
+    }
+
+    /** Returns a reader for scalar values that do not belong to a connection. It uses the JVM's time zone. */
+    static ColumnReader of(SqlType type) {
+        return new ColumnReader(type, null);
+    }
+
+    private ZoneId zone() {
+        return owner == null ? ZoneId.systemDefault() : owner.zone();
     }
 
     public boolean readBoolean(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case BOOLEAN -> rows.getBoolean(column);
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> rows.getLong(column) != 0;
+            case SMALLINT, INTEGER, BIGINT -> rows.getLong(column) != 0;
             case REAL, DOUBLE_PRECISION -> rows.getDouble(column) != 0;
             case DECIMAL -> readDecimal(rows, column).signum() != 0;
-            case CHAR, VARCHAR -> parse(rows, column, "boolean", ColumnReader::parseBoolean);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "boolean", ColumnReader::parseBoolean);
             default -> throw cannotConvert("boolean");
         };
     }
@@ -128,10 +146,10 @@ public final class ColumnReader {
     /** Reads an integer, truncating any fraction. */
     public long readLong(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> rows.getLong(column);
+            case SMALLINT, INTEGER, BIGINT -> rows.getLong(column);
             case BOOLEAN -> rows.getBoolean(column) ? 1 : 0;
             case REAL, DOUBLE_PRECISION -> toLong(rows.getDouble(column));
-            case DECIMAL, CHAR, VARCHAR -> toLong(readDecimal(rows, column));
+            case DECIMAL, CHAR, VARCHAR, TEXT -> toLong(readDecimal(rows, column));
             default -> throw cannotConvert("integer");
         };
     }
@@ -139,9 +157,9 @@ public final class ColumnReader {
     public double readDouble(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case REAL, DOUBLE_PRECISION -> rows.getDouble(column);
-            case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT -> (double) readLong(rows, column);
+            case BOOLEAN, SMALLINT, INTEGER, BIGINT -> (double) readLong(rows, column);
             case DECIMAL -> readDecimal(rows, column).doubleValue();
-            case CHAR, VARCHAR -> parse(rows, column, "double precision", Double::valueOf);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "double precision", Double::valueOf);
             default -> throw cannotConvert("double precision");
         };
     }
@@ -149,7 +167,7 @@ public final class ColumnReader {
     public BigDecimal readDecimal(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case DECIMAL -> (BigDecimal) rows.getObject(column);
-            case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
+            case BOOLEAN, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
             case REAL, DOUBLE_PRECISION -> {
                 double value = rows.getDouble(column);
                 if (!Double.isFinite(value)) {
@@ -157,30 +175,25 @@ public final class ColumnReader {
                 }
                 yield kind == TypeKind.REAL ? new BigDecimal(Float.toString((float) value)) : BigDecimal.valueOf(value);
             }
-            case CHAR, VARCHAR -> parse(rows, column, "numeric", BigDecimal::new);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "numeric", BigDecimal::new);
             default -> throw cannotConvert("numeric");
         };
     }
 
     public String readString(Rows rows, int column) {
         return switch (kind) {
-            case CHAR, VARCHAR -> (String) rows.getObject(column);
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> Long.toString(rows.getLong(column));
-            default -> String.valueOf(Values.print(type, rows.get(column)));
+            case CHAR, VARCHAR, TEXT -> (String) rows.getObject(column);
+            case SMALLINT, INTEGER, BIGINT -> Long.toString(rows.getLong(column));
+            case BOOLEAN -> type.literal(rows.getBoolean(column));
+            default -> type.format(Objects.requireNonNull(rows.get(column)), zone());
         };
     }
 
-    /** Returns a copy of a binary value, or the 16 bytes of a UUID in RFC 9562 order. */
+    /** Returns a copy of a binary value, text in UTF-8, or the 16 bytes of a UUID in RFC 9562 order. */
     public byte[] readBytes(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case BINARY, VARBINARY -> ((byte[]) rows.getObject(column)).clone();
-            case UUID -> {
-                UUID uuid = readUuid(rows, column);
-                yield ByteBuffer.allocate(16)
-                        .putLong(uuid.getMostSignificantBits())
-                        .putLong(uuid.getLeastSignificantBits())
-                        .array();
-            }
+            case BYTEA -> ((byte[]) rows.getObject(column)).clone();
+            case UUID, CHAR, VARCHAR, TEXT, JSON, JSONB -> type.encode(rows.getObject(column));
             default -> throw cannotConvert("binary");
         };
     }
@@ -188,24 +201,24 @@ public final class ColumnReader {
     public UUID readUuid(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case UUID -> (UUID) rows.getObject(column);
-            case BINARY, VARBINARY -> {
+            case BYTEA -> {
                 ByteBuffer bytes = ByteBuffer.wrap((byte[]) rows.getObject(column));
                 if (bytes.remaining() != 16) {
                     throw invalidSyntax(readString(rows, column), "uuid", null);
                 }
                 yield new UUID(bytes.getLong(), bytes.getLong());
             }
-            case CHAR, VARCHAR -> parse(rows, column, "uuid", UUID::fromString);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "uuid", UUID::fromString);
             default -> throw cannotConvert("uuid");
         };
     }
 
     public LocalDate readDate(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case DATE -> LocalDate.ofEpochDay(rows.getLong(column));
+            case DATE -> orInfinite(rows, column, LocalDate::ofEpochDay, LocalDate.MIN, LocalDate.MAX);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 readTimestamp(rows, column).toLocalDate();
-            case CHAR, VARCHAR ->
+            case CHAR, VARCHAR, TEXT ->
                 parse(rows, column, "date", ColumnReader::parseTimestamp).toLocalDate();
             default -> throw cannotConvert("date");
         };
@@ -213,35 +226,51 @@ public final class ColumnReader {
 
     public LocalTime readTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TIME -> LocalTime.ofNanoOfDay(rows.getLong(column));
+            case TIME -> LocalTime.ofNanoOfDay(Math.min(rows.getLong(column) * 1000, LocalTime.MAX.toNanoOfDay()));
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 readTimestamp(rows, column).toLocalTime();
-            case CHAR, VARCHAR -> parse(rows, column, "time", ColumnReader::parseTime);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "time", ColumnReader::parseTime);
             default -> throw cannotConvert("time");
         };
     }
 
-    /** Reads a local timestamp. A DATE is taken at midnight, a TIME on 1970-01-01, and an offset is dropped. */
+    /**
+     * Reads a local timestamp. A DATE is taken at midnight, a TIME on 1970-01-01, and an instant in the session time
+     * zone.
+     */
     public LocalDateTime readTimestamp(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TIMESTAMP -> Values.toLocalDateTime(rows.getLong(column));
+            case TIMESTAMP ->
+                orInfinite(rows, column, DateTimes::toLocalDateTime, LocalDateTime.MIN, LocalDateTime.MAX);
             case DATE -> readDate(rows, column).atStartOfDay();
             case TIME -> readTime(rows, column).atDate(LocalDate.EPOCH);
-            case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column).toLocalDateTime();
-            case CHAR, VARCHAR -> parse(rows, column, "timestamp", ColumnReader::parseTimestamp);
+            case TIMESTAMP_WITH_TIME_ZONE ->
+                orInfinite(
+                        rows,
+                        column,
+                        micros -> LocalDateTime.ofInstant(DateTimes.toInstant(micros), zone()),
+                        LocalDateTime.MIN,
+                        LocalDateTime.MAX);
+            case CHAR, VARCHAR, TEXT -> parse(rows, column, "timestamp", ColumnReader::parseTimestamp);
             default -> throw cannotConvert("timestamp");
         };
     }
 
-    /** Reads a timestamp with an offset. A value without one is interpreted in the JVM's time zone. */
+    /** Reads a timestamp with an offset. An instant is returned in UTC, and a local value in the JVM's time zone. */
     public OffsetDateTime readOffsetDateTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TIMESTAMP_WITH_TIME_ZONE -> (OffsetDateTime) rows.getObject(column);
+            case TIMESTAMP_WITH_TIME_ZONE ->
+                orInfinite(
+                        rows,
+                        column,
+                        micros -> DateTimes.toInstant(micros).atOffset(ZoneOffset.UTC),
+                        OffsetDateTime.MIN,
+                        OffsetDateTime.MAX);
             case DATE ->
                 readDate(rows, column).atStartOfDay(ZoneId.systemDefault()).toOffsetDateTime();
             case TIMESTAMP ->
                 readTimestamp(rows, column).atZone(ZoneId.systemDefault()).toOffsetDateTime();
-            case CHAR, VARCHAR ->
+            case CHAR, VARCHAR, TEXT ->
                 parse(
                         rows,
                         column,
@@ -255,25 +284,55 @@ public final class ColumnReader {
     public Object readObject(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case BOOLEAN -> rows.getBoolean(column);
-            case TINYINT, SMALLINT, INTEGER -> (int) rows.getLong(column);
+            case SMALLINT, INTEGER -> (int) rows.getLong(column);
             case BIGINT -> rows.getLong(column);
             case REAL -> (float) rows.getDouble(column);
             case DOUBLE_PRECISION -> rows.getDouble(column);
-            case BINARY, VARBINARY -> readBytes(rows, column);
+            case BYTEA -> readBytes(rows, column);
             case DATE -> readSqlDate(rows, column, null);
             case TIME -> readSqlTime(rows, column, null);
             case TIMESTAMP -> readSqlTimestamp(rows, column, null);
-            case INTERVAL_YEAR_MONTH ->
-                Period.of(Math.toIntExact(rows.getLong(column) / 12), (int) (rows.getLong(column) % 12), 0);
-            case INTERVAL_DAY_TIME -> Duration.of(rows.getLong(column), ChronoUnit.MICROS);
-            case DECIMAL, CHAR, VARCHAR, TIMESTAMP_WITH_TIME_ZONE, UUID, NULL -> rows.getObject(column);
+            case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column);
+            case INTERVAL, JSONB, ENUM, ROW -> readString(rows, column);
+            case ARRAY -> readArray(rows, column);
+            case DECIMAL, CHAR, VARCHAR, TEXT, JSON, UUID, UNKNOWN -> rows.getObject(column);
         };
+    }
+
+    /** Converts a finite date or timestamp, and maps the infinities to the limits of the Java class. */
+    private <T> T orInfinite(Rows rows, int column, LongFunction<T> conversion, T min, T max) {
+        long value = rows.getLong(column);
+        if (kind == TypeKind.DATE ? DateTimes.isFiniteDate(value) : DateTimes.isFinite(value)) {
+            return conversion.apply(value);
+        }
+        return value < 0 ? min : max;
+    }
+
+    private ArrayValue readArray(Rows rows, int column) {
+        return new ArrayValue(type, rows.getObject(column), Objects.requireNonNull(owner));
+    }
+
+    private Duration readDuration(Rows rows, int column) throws SQLException {
+        if (rows.get(column) instanceof Interval interval && interval.months() == 0) {
+            return Duration.ofDays(interval.days()).plus(interval.micros(), ChronoUnit.MICROS);
+        }
+        throw cannotConvert("Duration unless it is an interval without months");
+    }
+
+    private Period readPeriod(Rows rows, int column) throws SQLException {
+        if (rows.get(column) instanceof Interval interval && interval.micros() == 0) {
+            return Period.of(0, interval.months(), interval.days()).normalized();
+        }
+        throw cannotConvert("Period unless it is an interval without a time part");
     }
 
     /** Reads a value as an instance of a class, for {@code getObject(column, targetClass)}. */
     public <T> T readAs(Class<T> targetClass, Rows rows, int column) throws SQLException {
-        Object value =
-                CONVERSIONS.getOrDefault(targetClass, ColumnReader::readObject).read(this, rows, column);
+        Object value = kind == TypeKind.ARRAY && targetClass.isArray()
+                ? readArray(rows, column).toJavaArray(targetClass.getComponentType(), 1, Integer.MAX_VALUE)
+                : CONVERSIONS
+                        .getOrDefault(targetClass, ColumnReader::readObject)
+                        .read(this, rows, column);
         if (!targetClass.isInstance(value)) {
             throw cannotConvert(targetClass.getName());
         }
@@ -298,7 +357,7 @@ public final class ColumnReader {
 
     public Timestamp readSqlTimestamp(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
         return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                ? Timestamp.from(readOffsetDateTime(rows, column).toInstant())
+                ? LegacyDates.toTimestamp(readOffsetDateTime(rows, column))
                 : LegacyDates.toTimestamp(readTimestamp(rows, column), calendar);
     }
 

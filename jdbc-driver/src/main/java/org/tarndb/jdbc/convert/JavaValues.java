@@ -1,5 +1,8 @@
 package org.tarndb.jdbc.convert;
 
+import static java.lang.reflect.Array.get;
+import static java.lang.reflect.Array.getLength;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -7,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.net.URL;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.SQLException;
@@ -19,9 +23,12 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.Period;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
@@ -29,8 +36,12 @@ import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.TypeKind;
 
 /** Conversions from Java objects to SQL parameter values (JDBC 4.3, tables B-4 and B-5). */
 public final class JavaValues {
@@ -52,8 +63,16 @@ public final class JavaValues {
      * @throws SQLException if the class has no SQL type or the value is out of range
      */
     public static SqlValue of(@Nullable Object value) throws SQLException {
+        try {
+            return infer(value);
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
+        }
+    }
+
+    private static SqlValue infer(@Nullable Object value) throws SQLException {
         if (value == null) {
-            return new SqlValue(SqlType.NULL, null);
+            return new SqlValue(SqlType.UNKNOWN, null);
         }
         if (value instanceof String || value instanceof Character) {
             return new SqlValue(SqlType.VARCHAR, value.toString());
@@ -82,7 +101,7 @@ public final class JavaValues {
             return new SqlValue(SqlType.SMALLINT, (long) s);
         }
         if (number instanceof Byte b) {
-            return new SqlValue(SqlType.TINYINT, (long) b);
+            return new SqlValue(SqlType.SMALLINT, (long) b);
         }
         if (number instanceof Double) {
             return new SqlValue(SqlType.DOUBLE, number);
@@ -99,22 +118,13 @@ public final class JavaValues {
         throw unknownClass(number);
     }
 
-    /** Converts a number to the narrowest DECIMAL type that holds it exactly. */
-    public static SqlValue ofDecimal(BigDecimal value) throws SQLException {
-        int integerDigits = Math.max(value.precision() - value.scale(), 0);
-        int scale = Math.max(value.scale(), 0);
-        int precision = Math.max(integerDigits + scale, 1);
-        if (integerDigits > SqlType.MAX_DECIMAL_PRECISION || precision > SqlType.MAX_DECIMAL_PRECISION) {
-            throw SqlErrors.of(
-                    ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "decimal value exceeds the maximum precision of " + SqlType.MAX_DECIMAL_PRECISION);
-        }
-        return new SqlValue(SqlType.decimal(precision, scale), value.scale() < 0 ? value.setScale(0) : value);
+    private static SqlValue ofDecimal(BigDecimal value) {
+        return new SqlValue(SqlType.NUMERIC, Numbers.round(value, SqlType.NUMERIC));
     }
 
     private static @Nullable SqlValue ofTemporal(Object value) throws SQLException {
         if (value instanceof LocalDate date) {
-            return new SqlValue(SqlType.DATE, date.toEpochDay());
+            return ofDate(date);
         }
         if (value instanceof LocalTime time) {
             return ofTime(time);
@@ -129,7 +139,7 @@ public final class JavaValues {
             return ofOffset(dateTime.toOffsetDateTime());
         }
         if (value instanceof Instant dateTime) {
-            return ofOffset(dateTime.atOffset(ZoneOffset.UTC));
+            return new SqlValue(SqlType.TIMESTAMP_TZ, DateTimes.toMicros(dateTime));
         }
         if (value instanceof Period period) {
             return ofPeriod(period);
@@ -140,10 +150,9 @@ public final class JavaValues {
         return value instanceof java.util.Date || value instanceof Calendar ? ofLegacy(value) : null;
     }
 
-    private static SqlValue ofLegacy(Object value) throws SQLException {
+    private static SqlValue ofLegacy(Object value) {
         if (value instanceof java.sql.Date date) {
-            return new SqlValue(
-                    SqlType.DATE, LegacyDates.toLocalDate(date, null).toEpochDay());
+            return ofDate(LegacyDates.toLocalDate(date, null));
         }
         if (value instanceof Time time) {
             return ofTime(LegacyDates.toLocalTime(time, null));
@@ -159,38 +168,47 @@ public final class JavaValues {
         return ofTimestamp(LegacyDates.toLocalDateTime((java.util.Date) value, null));
     }
 
-    public static SqlValue ofTime(LocalTime time) {
-        return new SqlValue(new SqlType(SqlType.TIME.kind(), SqlType.MAX_TIME_PRECISION, 0), time.toNanoOfDay());
+    private static SqlValue ofDate(LocalDate date) {
+        return new SqlValue(
+                SqlType.DATE,
+                LegacyDates.isInfinite(date)
+                        ? DateTimes.timestampToDate(toMicros(date.atStartOfDay(), ZoneOffset.UTC))
+                        : DateTimes.checkDay(date.toEpochDay()));
     }
 
-    /** Converts a date and time to a TIMESTAMP, truncating to microseconds. */
-    public static SqlValue ofTimestamp(LocalDateTime dateTime) throws SQLException {
-        try {
-            return new SqlValue(SqlType.TIMESTAMP, Values.toMicros(dateTime));
-        } catch (ArithmeticException e) {
-            throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, "timestamp out of range: \"" + dateTime + "\"", e);
+    private static SqlValue ofTime(LocalTime time) {
+        return new SqlValue(SqlType.TIME, time.toNanoOfDay() / NANOS_PER_MICRO);
+    }
+
+    /** Converts a date and time, truncating to microseconds. The first and last day stand for the infinities. */
+    private static long toMicros(LocalDateTime dateTime, ZoneOffset offset) {
+        if (LegacyDates.isInfinite(dateTime.toLocalDate())) {
+            return dateTime.getYear() < 0 ? DateTimes.NEGATIVE_INFINITY : DateTimes.INFINITY;
         }
+        return DateTimes.toMicros(dateTime.toInstant(offset));
+    }
+
+    private static SqlValue ofTimestamp(LocalDateTime dateTime) {
+        return new SqlValue(SqlType.TIMESTAMP, toMicros(dateTime, ZoneOffset.UTC));
     }
 
     private static SqlValue ofOffset(OffsetDateTime dateTime) {
-        int micros = dateTime.getNano() / NANOS_PER_MICRO;
-        return new SqlValue(SqlType.TIMESTAMP_TZ, dateTime.withNano(micros * NANOS_PER_MICRO));
+        return new SqlValue(SqlType.TIMESTAMP_TZ, toMicros(dateTime.toLocalDateTime(), dateTime.getOffset()));
     }
 
-    private static SqlValue ofPeriod(Period period) throws SQLException {
-        if (period.getDays() != 0) {
-            throw SqlErrors.of(
-                    new TarnException(ErrorCode.INVALID_CAST, "cannot convert period \"" + period + "\" to an interval")
-                            .withHint("Use a Period for years and months, and a Duration for days."));
-        }
-        return new SqlValue(SqlType.INTERVAL_YEAR_MONTH, period.toTotalMonths());
+    private static SqlValue ofPeriod(Period period) {
+        return new SqlValue(
+                SqlType.INTERVAL,
+                new Interval(period.getYears(), 0, 0)
+                        .multiply(12)
+                        .plus(new Interval(period.getMonths(), period.getDays(), 0)));
     }
 
     private static SqlValue ofDuration(Duration duration) throws SQLException {
         try {
             long micros = Math.addExact(
                     Math.multiplyExact(duration.getSeconds(), 1_000_000L), duration.getNano() / NANOS_PER_MICRO);
-            return new SqlValue(SqlType.INTERVAL_DAY_TIME, micros);
+            return new SqlValue(SqlType.INTERVAL, Interval.ofMicros(micros));
         } catch (ArithmeticException e) {
             throw SqlErrors.of(ErrorCode.DATETIME_OVERFLOW, "interval out of range: \"" + duration + "\"", e);
         }
@@ -198,7 +216,7 @@ public final class JavaValues {
 
     private static SqlValue ofTextOrBinary(Object value) throws SQLException {
         if (value instanceof byte[] bytes) {
-            return new SqlValue(SqlType.VARBINARY, bytes.clone());
+            return new SqlValue(SqlType.BYTEA, bytes.clone());
         }
         if (value instanceof char[] chars) {
             return new SqlValue(SqlType.VARCHAR, new String(chars));
@@ -207,18 +225,55 @@ public final class JavaValues {
             return new SqlValue(SqlType.VARCHAR, readText(clob.getCharacterStream(), UNKNOWN_LENGTH));
         }
         if (value instanceof Blob blob) {
-            return new SqlValue(SqlType.VARBINARY, readBytes(blob.getBinaryStream(), UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.BYTEA, readBytes(blob.getBinaryStream(), UNKNOWN_LENGTH));
         }
         if (value instanceof Reader reader) {
             return new SqlValue(SqlType.VARCHAR, readText(reader, UNKNOWN_LENGTH));
         }
         if (value instanceof InputStream stream) {
-            return new SqlValue(SqlType.VARBINARY, readBytes(stream, UNKNOWN_LENGTH));
+            return new SqlValue(SqlType.BYTEA, readBytes(stream, UNKNOWN_LENGTH));
         }
         if (value instanceof URL) {
             return new SqlValue(SqlType.VARCHAR, value.toString());
         }
-        throw unknownClass(value);
+        if (value instanceof Enum<?> constant) {
+            return new SqlValue(SqlType.VARCHAR, constant.name());
+        }
+        return ofArray(value);
+    }
+
+    private static SqlValue ofArray(Object value) throws SQLException {
+        if (value instanceof Array array) {
+            return array instanceof ArrayValue own ? own.toValue() : infer(array.getArray());
+        }
+        if (!value.getClass().isArray()) {
+            throw unknownClass(value);
+        }
+        SqlType type = SqlType.TEXT;
+        for (int i = 0; i < getLength(value); i++) {
+            if (get(value, i) != null) {
+                type = infer(get(value, i)).type();
+                break;
+            }
+        }
+        return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault()));
+    }
+
+    /** Converts the elements of a Java array of any component class. */
+    static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone) throws SQLException {
+        List<@Nullable Object> elements = new ArrayList<>();
+        for (int i = 0; i < getLength(array); i++) {
+            Object object = get(array, i);
+            SqlValue element = infer(
+                    type.dependsOnZone() && object instanceof Timestamp timestamp
+                            ? LegacyDates.toOffsetDateTime(timestamp)
+                            : object);
+            if (element.type().kind() == TypeKind.ARRAY) {
+                throw SqlErrors.notSupported("a multidimensional array");
+            }
+            elements.add(Casts.cast(element.value(), element.type(), type, zone));
+        }
+        return elements;
     }
 
     private static SQLException unknownClass(Object value) {
@@ -241,7 +296,7 @@ public final class JavaValues {
             return new SqlValue(target, null);
         }
         SqlValue source = JavaValues.of(value);
-        if (target.kind() == SqlType.NULL.kind()) {
+        if (target.kind() == SqlType.UNKNOWN.kind()) {
             return source;
         }
         return convert(ColumnReader.of(source.type()), ListRows.ofValue(source.type(), source.value()), target, scale);
@@ -250,26 +305,25 @@ public final class JavaValues {
     private static SqlValue convert(ColumnReader source, Rows row, SqlType target, int scale) throws SQLException {
         return switch (target.kind()) {
             case BOOLEAN -> new SqlValue(target, source.readBoolean(row, 0));
-            case TINYINT -> new SqlValue(target, (long) ColumnReader.toByte(source.readLong(row, 0)));
             case SMALLINT -> new SqlValue(target, (long) ColumnReader.toShort(source.readLong(row, 0)));
             case INTEGER -> new SqlValue(target, (long) ColumnReader.toInt(source.readLong(row, 0)));
             case BIGINT -> new SqlValue(target, source.readLong(row, 0));
             case REAL -> new SqlValue(target, (double) ColumnReader.toFloat(source.readDouble(row, 0)));
             case DOUBLE_PRECISION -> new SqlValue(target, source.readDouble(row, 0));
             case DECIMAL -> decimal(source.readDecimal(row, 0), scale);
-            case CHAR, VARCHAR -> new SqlValue(target, source.readString(row, 0));
-            case BINARY, VARBINARY -> new SqlValue(target, source.readBytes(row, 0));
-            case DATE -> new SqlValue(target, source.readDate(row, 0).toEpochDay());
+            case CHAR, VARCHAR, TEXT -> new SqlValue(target, source.readString(row, 0));
+            case BYTEA -> new SqlValue(target, source.readBytes(row, 0));
+            case DATE -> of(source.readDate(row, 0));
             case TIME -> JavaValues.ofTime(source.readTime(row, 0));
-            case TIMESTAMP -> JavaValues.ofTimestamp(source.readTimestamp(row, 0));
+            case TIMESTAMP -> of(source.readTimestamp(row, 0));
             case TIMESTAMP_WITH_TIME_ZONE -> JavaValues.of(source.readOffsetDateTime(row, 0));
             case UUID -> new SqlValue(target, source.readUuid(row, 0));
-            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME, NULL -> JavaValues.of(source.readObject(row, 0));
+            default -> JavaValues.of(source.readObject(row, 0));
         };
     }
 
     private static SqlValue decimal(BigDecimal value, int scale) throws SQLException {
-        return JavaValues.ofDecimal(scale == NO_SCALE ? value : value.setScale(scale, RoundingMode.HALF_UP));
+        return of(scale == NO_SCALE ? value : value.setScale(scale, RoundingMode.HALF_UP));
     }
 
     // Streams. A stream that is shorter than its declared length is an error.

@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -15,31 +16,30 @@ public final class JdbcTypes {
     private static final int TIME_CHARS = 8;
     private static final int OFFSET_CHARS = 6;
     private static final int UUID_CHARS = 36;
-    private static final int INTERVAL_CHARS = 32;
+    private static final int INTERVAL_CHARS = 49;
 
     private JdbcTypes() {}
 
-    /** Returns the {@link Types} code of a type. UUID and intervals map to OTHER. */
+    /** Returns the {@link Types} code of a type. */
     public static int typeCode(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> Types.BOOLEAN;
-            case TINYINT -> Types.TINYINT;
             case SMALLINT -> Types.SMALLINT;
             case INTEGER -> Types.INTEGER;
             case BIGINT -> Types.BIGINT;
-            case DECIMAL -> Types.DECIMAL;
+            case DECIMAL -> Types.NUMERIC;
             case REAL -> Types.REAL;
             case DOUBLE_PRECISION -> Types.DOUBLE;
             case CHAR -> Types.CHAR;
-            case VARCHAR -> Types.VARCHAR;
-            case BINARY -> Types.BINARY;
-            case VARBINARY -> Types.VARBINARY;
+            case VARCHAR, TEXT, ENUM -> Types.VARCHAR;
+            case BYTEA -> Types.BINARY;
+            case ARRAY -> Types.ARRAY;
             case DATE -> Types.DATE;
             case TIME -> Types.TIME;
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
-            case UUID, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> Types.OTHER;
-            case NULL -> Types.NULL;
+            case UUID, INTERVAL, JSON, JSONB, ROW -> Types.OTHER;
+            case UNKNOWN -> Types.NULL;
         };
     }
 
@@ -47,26 +47,25 @@ public final class JdbcTypes {
     public static Class<?> javaClass(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> Boolean.class;
-            case TINYINT, SMALLINT, INTEGER -> Integer.class;
+            case SMALLINT, INTEGER -> Integer.class;
             case BIGINT -> Long.class;
             case DECIMAL -> java.math.BigDecimal.class;
             case REAL -> Float.class;
             case DOUBLE_PRECISION -> Double.class;
-            case CHAR, VARCHAR -> String.class;
-            case BINARY, VARBINARY -> byte[].class;
+            case CHAR, VARCHAR, TEXT, INTERVAL, JSON, JSONB, ENUM, ROW -> String.class;
+            case BYTEA -> byte[].class;
             case DATE -> java.sql.Date.class;
             case TIME -> java.sql.Time.class;
             case TIMESTAMP -> java.sql.Timestamp.class;
             case TIMESTAMP_WITH_TIME_ZONE -> java.time.OffsetDateTime.class;
             case UUID -> java.util.UUID.class;
-            case INTERVAL_YEAR_MONTH -> java.time.Period.class;
-            case INTERVAL_DAY_TIME -> java.time.Duration.class;
-            case NULL -> Object.class;
+            case ARRAY -> java.sql.Array.class;
+            case UNKNOWN -> Object.class;
         };
     }
 
     /**
-     * Returns the SQL type for a {@link Types} code. OTHER and JAVA_OBJECT map to {@link SqlType#NULL}, which means
+     * Returns the SQL type for a {@link Types} code. OTHER, JAVA_OBJECT and ARRAY map to UNKNOWN, which means
      * that no conversion is requested.
      *
      * @throws SQLException if Tarn has no corresponding type
@@ -74,13 +73,12 @@ public final class JdbcTypes {
     public static SqlType fromTypeCode(int typeCode) throws SQLException {
         return switch (typeCode) {
             case Types.BIT, Types.BOOLEAN -> SqlType.BOOLEAN;
-            case Types.TINYINT -> SqlType.TINYINT;
-            case Types.SMALLINT -> SqlType.SMALLINT;
+            case Types.TINYINT, Types.SMALLINT -> SqlType.SMALLINT;
             case Types.INTEGER -> SqlType.INTEGER;
             case Types.BIGINT -> SqlType.BIGINT;
             case Types.REAL -> SqlType.REAL;
             case Types.FLOAT, Types.DOUBLE -> SqlType.DOUBLE;
-            case Types.NUMERIC, Types.DECIMAL -> SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0);
+            case Types.NUMERIC, Types.DECIMAL -> SqlType.NUMERIC;
             case Types.CHAR,
                     Types.VARCHAR,
                     Types.LONGVARCHAR,
@@ -89,12 +87,12 @@ public final class JdbcTypes {
                     Types.LONGNVARCHAR,
                     Types.CLOB,
                     Types.NCLOB -> SqlType.VARCHAR;
-            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> SqlType.VARBINARY;
+            case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> SqlType.BYTEA;
             case Types.DATE -> SqlType.DATE;
             case Types.TIME -> SqlType.TIME;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
-            case Types.NULL, Types.OTHER, Types.JAVA_OBJECT -> SqlType.NULL;
+            case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;
             default ->
                 throw SqlErrors.of(ErrorCode.FEATURE_NOT_SUPPORTED, "JDBC type " + typeCode + " is not supported");
         };
@@ -107,22 +105,22 @@ public final class JdbcTypes {
     public static int precision(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> 1;
-            case TINYINT -> 3;
             case SMALLINT -> 5;
             case INTEGER -> 10;
             case BIGINT -> 19;
-            case DECIMAL -> type.precision();
+            case DECIMAL -> Math.max(type.precision(), 0);
+            case ARRAY -> precision(type.element());
             case REAL -> 24;
             case DOUBLE_PRECISION -> 53;
-            case CHAR, VARCHAR, BINARY, VARBINARY ->
+            case CHAR, VARCHAR, TEXT, BYTEA, JSON, JSONB, ENUM, ROW ->
                 type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_LENGTH : type.precision();
             case DATE -> DATE_CHARS;
             case TIME -> TIME_CHARS + fraction(type);
             case TIMESTAMP -> DATE_CHARS + 1 + TIME_CHARS + fraction(type);
             case TIMESTAMP_WITH_TIME_ZONE -> DATE_CHARS + 1 + TIME_CHARS + fraction(type) + OFFSET_CHARS;
             case UUID -> UUID_CHARS;
-            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> INTERVAL_CHARS;
-            case NULL -> 0;
+            case INTERVAL -> INTERVAL_CHARS;
+            case UNKNOWN -> 0;
         };
     }
 
@@ -133,14 +131,15 @@ public final class JdbcTypes {
     }
 
     private static int fractionDigits(SqlType type) {
-        return type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_TIMESTAMP_PRECISION : type.precision();
+        return type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_TIME_PRECISION : type.precision();
     }
 
     /** Returns the number of digits after the decimal point, or 0 if not applicable. */
     public static int scale(SqlType type) {
         return switch (type.kind()) {
             case DECIMAL -> type.scale();
-            case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> fractionDigits(type);
+            case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, INTERVAL -> fractionDigits(type);
+            case ARRAY -> scale(type.element());
             default -> 0;
         };
     }
@@ -149,13 +148,14 @@ public final class JdbcTypes {
     public static int displaySize(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> 5;
-            case TINYINT, SMALLINT, INTEGER, BIGINT -> precision(type) + 1;
+            case SMALLINT, INTEGER, BIGINT -> precision(type) + 1;
             // Allow for a sign, a leading zero and a decimal point.
-            case DECIMAL -> precision(type) + 3;
+            case DECIMAL -> (precision(type) == 0 ? Numbers.MAX_INTEGER_DIGITS : precision(type)) + 3;
+            case ARRAY -> SqlType.MAX_LENGTH;
             case REAL -> 15;
             case DOUBLE_PRECISION -> 24;
-            case BINARY, VARBINARY -> (int) Math.min(2L * precision(type), Integer.MAX_VALUE);
-            case NULL -> 4;
+            case BYTEA -> (int) Math.min(2L * precision(type) + 2, Integer.MAX_VALUE);
+            case UNKNOWN -> 4;
             default -> precision(type);
         };
     }
@@ -175,7 +175,7 @@ public final class JdbcTypes {
 
     /** Returns the maximum size in bytes of a character or binary value, or null for other types. */
     public static @Nullable Integer octetLength(SqlType type) {
-        if (type.kind().isBinary()) {
+        if (type.kind() == TypeKind.BYTEA) {
             return precision(type);
         }
         return type.kind().isCharacter() ? (Integer) (int) Math.min(4L * precision(type), Integer.MAX_VALUE) : null;

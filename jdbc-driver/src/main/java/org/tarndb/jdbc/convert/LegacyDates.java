@@ -6,6 +6,8 @@ import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,29 @@ import org.jspecify.annotations.Nullable;
 public final class LegacyDates {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
+    // The values with which PostgreSQL's driver represents 'infinity' and '-infinity'.
+    private static final long INFINITY_MILLIS = 9_223_372_036_825_200_000L;
+    private static final long NEGATIVE_INFINITY_MILLIS = -9_223_372_036_832_400_000L;
+
     private LegacyDates() {}
+
+    static boolean isInfinite(LocalDate date) {
+        return date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN);
+    }
+
+    static Timestamp toTimestamp(OffsetDateTime dateTime) {
+        return isInfinite(dateTime.toLocalDate())
+                ? toTimestamp(dateTime.toLocalDateTime(), null)
+                : Timestamp.from(dateTime.toInstant());
+    }
+
+    /** Returns the instant of a timestamp, in UTC. */
+    public static OffsetDateTime toOffsetDateTime(Timestamp timestamp) {
+        LocalDate date = toLocalDate(timestamp, null);
+        return isInfinite(date)
+                ? date.atStartOfDay().atOffset(ZoneOffset.UTC)
+                : timestamp.toInstant().atOffset(ZoneOffset.UTC);
+    }
 
     public static Date toDate(LocalDate date, @Nullable Calendar calendar) {
         return new Date(epochMillis(date, LocalTime.MIDNIGHT, calendar));
@@ -33,11 +57,14 @@ public final class LegacyDates {
 
     public static Timestamp toTimestamp(LocalDateTime dateTime, @Nullable Calendar calendar) {
         Timestamp timestamp = new Timestamp(epochMillis(dateTime.toLocalDate(), dateTime.toLocalTime(), calendar));
-        timestamp.setNanos(dateTime.getNano());
+        timestamp.setNanos(isInfinite(dateTime.toLocalDate()) ? 0 : dateTime.getNano());
         return timestamp;
     }
 
     public static LocalDate toLocalDate(java.util.Date date, @Nullable Calendar calendar) {
+        if (date.getTime() == INFINITY_MILLIS || date.getTime() == NEGATIVE_INFINITY_MILLIS) {
+            return date.getTime() < 0 ? LocalDate.MIN : LocalDate.MAX;
+        }
         return dateOf(calendarAt(date.getTime(), calendar));
     }
 
@@ -56,6 +83,9 @@ public final class LegacyDates {
 
     /** Returns the epoch milliseconds of a date and time in the calendar, ignoring fractional seconds. */
     private static long epochMillis(LocalDate date, LocalTime time, @Nullable Calendar calendar) {
+        if (isInfinite(date)) {
+            return date.getYear() < 0 ? NEGATIVE_INFINITY_MILLIS : INFINITY_MILLIS;
+        }
         Calendar fields = copy(calendar);
         fields.clear();
         boolean beforeChrist = date.getYear() <= 0;

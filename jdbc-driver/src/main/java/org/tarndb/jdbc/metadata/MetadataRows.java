@@ -15,6 +15,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -95,7 +96,7 @@ public final class MetadataRows {
                 table.name(),
                 column.name(),
                 JdbcTypes.typeCode(type.kind()),
-                type.kind().sqlName(),
+                type.shortName(),
                 JdbcTypes.precision(type),
                 null,
                 JdbcTypes.scale(type),
@@ -183,7 +184,7 @@ public final class MetadataRows {
                         DatabaseMetaData.bestRowSession,
                         column.name(),
                         JdbcTypes.typeCode(type.kind()),
-                        type.kind().sqlName(),
+                        type.shortName(),
                         JdbcTypes.precision(type),
                         null,
                         JdbcTypes.scale(type),
@@ -399,11 +400,7 @@ public final class MetadataRows {
     /** Lists the column types, ordered by JDBC type code. */
     public static Rows typeInfo() {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (TypeKind kind : TypeKind.values()) {
-            if (kind != TypeKind.NULL) {
-                rows.add(typeRow(kind));
-            }
-        }
+        BuiltinTypes.all().forEach(type -> rows.add(typeRow(type.kind())));
         rows.sort(Comparator.comparing((@Nullable Object[] row) -> row[1] instanceof Long code ? code : 0L));
         return toRows(MetadataColumns.TYPE_INFO, rows);
     }
@@ -412,7 +409,7 @@ public final class MetadataRows {
         SqlType largest = widestType(kind);
         boolean quoted = !kind.isNumeric() && kind != TypeKind.BOOLEAN;
         return row(
-                kind.sqlName(),
+                largest.shortName(),
                 JdbcTypes.typeCode(kind),
                 JdbcTypes.precision(largest),
                 quoted ? literalPrefix(kind) : null,
@@ -433,21 +430,17 @@ public final class MetadataRows {
     }
 
     private static SqlType widestType(TypeKind kind) {
-        return switch (kind) {
-            case DECIMAL -> SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 0);
-            case TIME -> new SqlType(kind, SqlType.MAX_TIME_PRECISION, 0);
-            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new SqlType(kind, SqlType.MAX_TIMESTAMP_PRECISION, 0);
-            default -> new SqlType(kind, SqlType.UNSPECIFIED, 0);
-        };
+        return kind == TypeKind.DECIMAL ? SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 0) : SqlType.of(kind);
     }
 
     private static String literalPrefix(TypeKind kind) {
         return switch (kind) {
             case DATE -> "DATE '";
             case TIME -> "TIME '";
-            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "TIMESTAMP '";
-            case BINARY, VARBINARY -> "X'";
-            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> "INTERVAL '";
+            case TIMESTAMP -> "TIMESTAMP '";
+            case TIMESTAMP_WITH_TIME_ZONE -> "TIMESTAMPTZ '";
+            case BYTEA -> "X'";
+            case INTERVAL -> "INTERVAL '";
             default -> "'";
         };
     }
@@ -455,7 +448,7 @@ public final class MetadataRows {
     private static @Nullable String createParameters(TypeKind kind) {
         return switch (kind) {
             case DECIMAL -> "precision,scale";
-            case CHAR, VARCHAR, BINARY, VARBINARY -> "length";
+            case CHAR, VARCHAR, TEXT -> "length";
             case TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "fractional seconds precision";
             default -> null;
         };

@@ -16,6 +16,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -26,6 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.planner.api.ListRows;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -55,7 +58,6 @@ class ColumnReaderTest {
                 Arguments.of(SqlType.INTEGER, 300L, Short.class, (short) 300),
                 Arguments.of(SqlType.INTEGER, 7L, Integer.class, 7),
                 Arguments.of(SqlType.INTEGER, 7L, Object.class, 7),
-                Arguments.of(SqlType.TINYINT, 7L, Object.class, 7),
                 Arguments.of(SqlType.SMALLINT, 7L, Object.class, 7),
                 Arguments.of(SqlType.BIGINT, 7L, Object.class, 7L),
                 Arguments.of(SqlType.BIGINT, Long.MIN_VALUE, Long.class, Long.MIN_VALUE),
@@ -111,8 +113,8 @@ class ColumnReaderTest {
                         LocalDateTime.class,
                         LocalDate.of(2024, 2, 29).atStartOfDay()),
                 Arguments.of(SqlType.DATE, 19782L, Object.class, java.sql.Date.valueOf("2024-02-29")),
-                Arguments.of(SqlType.TIME, 45_015_123_456_000L, LocalTime.class, noon.toLocalTime()),
-                Arguments.of(SqlType.TIME, 45_015_123_456_000L, String.class, "12:30:15.123456"),
+                Arguments.of(SqlType.TIME, 45_015_123_456L, LocalTime.class, noon.toLocalTime()),
+                Arguments.of(SqlType.TIME, 45_015_123_456L, String.class, "12:30:15.123456"),
                 Arguments.of(SqlType.TIMESTAMP, noonMicros, LocalDateTime.class, noon),
                 Arguments.of(SqlType.TIMESTAMP, noonMicros, LocalDate.class, noon.toLocalDate()),
                 Arguments.of(SqlType.TIMESTAMP, noonMicros, LocalTime.class, noon.toLocalTime()),
@@ -128,22 +130,25 @@ class ColumnReaderTest {
                         -1L,
                         LocalDateTime.class,
                         LocalDateTime.of(1969, 12, 31, 23, 59, 59, 999_999_000)),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, OffsetDateTime.class, offset),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, Object.class, offset),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, LocalDateTime.class, LocalDateTime.of(2024, 2, 29, 23, 30)),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, Instant.class, offset.toInstant()),
+                Arguments.of(SqlType.TIMESTAMP_TZ, noonMicros, Object.class, noon.atOffset(ZoneOffset.UTC)),
+                Arguments.of(SqlType.TIMESTAMP_TZ, DateTimes.INFINITY, OffsetDateTime.class, OffsetDateTime.MAX),
                 Arguments.of(
                         SqlType.TIMESTAMP_TZ,
-                        offset,
+                        DateTimes.toMicros(offset.toInstant()),
+                        Instant.class,
+                        offset.toInstant()),
+                Arguments.of(
+                        SqlType.TIMESTAMP_TZ,
+                        DateTimes.toMicros(offset.toInstant()),
                         java.sql.Timestamp.class,
                         java.sql.Timestamp.from(offset.toInstant())),
-                Arguments.of(SqlType.TIMESTAMP_TZ, offset, String.class, "2024-02-29 23:30:00+02:00"),
                 Arguments.of(SqlType.UUID, SOME_UUID, UUID.class, SOME_UUID),
                 Arguments.of(SqlType.UUID, SOME_UUID, String.class, SOME_UUID.toString()),
                 Arguments.of(SqlType.UUID, SOME_UUID, Object.class, SOME_UUID),
-                Arguments.of(SqlType.INTERVAL_YEAR_MONTH, -14L, Object.class, Period.of(-1, -2, 0)),
-                Arguments.of(SqlType.INTERVAL_YEAR_MONTH, 14L, Period.class, Period.of(1, 2, 0)),
-                Arguments.of(SqlType.INTERVAL_DAY_TIME, -1_500_000L, Duration.class, Duration.ofMillis(-1500)));
+                Arguments.of(SqlType.INTERVAL, new Interval(-14, 0, 0), Object.class, "-1 years -2 mons"),
+                Arguments.of(SqlType.INTERVAL, new Interval(14, 0, 0), Period.class, Period.of(1, 2, 0)),
+                Arguments.of(
+                        SqlType.INTERVAL, Interval.ofMicros(-1_500_000L), Duration.class, Duration.ofMillis(-1500)));
     }
 
     @ParameterizedTest
@@ -205,9 +210,9 @@ class ColumnReaderTest {
     @ParameterizedTest
     @EnumSource(
             value = TypeKind.class,
-            names = {"DATE", "TIME", "TIMESTAMP", "INTERVAL_YEAR_MONTH", "INTERVAL_DAY_TIME"})
+            names = {"DATE", "TIME", "TIMESTAMP", "TIMESTAMP_WITH_TIME_ZONE"})
     void rejectsDateTimeAsUnrelatedType(TypeKind kind) {
-        SqlType type = new SqlType(kind, SqlType.UNSPECIFIED, 0);
+        SqlType type = SqlType.of(kind, SqlType.UNSPECIFIED, 0);
         assertEquals("22018", stateOf(type, 1L, Integer.class));
         assertEquals("22018", stateOf(type, 1L, Boolean.class));
         assertEquals("22018", stateOf(type, 1L, byte[].class));
@@ -222,7 +227,7 @@ class ColumnReaderTest {
     @Test
     void copiesByteArrays() throws SQLException {
         byte[] stored = {1, 2, 3};
-        byte[] read = read(SqlType.VARBINARY, stored, byte[].class);
+        byte[] read = read(SqlType.BYTEA, stored, byte[].class);
         assertArrayEquals(stored, read);
         assertNotSame(stored, read);
     }
@@ -231,6 +236,6 @@ class ColumnReaderTest {
     void convertsUuidToBigEndianBytes() throws SQLException {
         byte[] bytes = read(SqlType.UUID, SOME_UUID, byte[].class);
         assertEquals("00112233445566778899aabbccddeeff", HexFormat.of().formatHex(bytes));
-        assertEquals(SOME_UUID, read(SqlType.VARBINARY, bytes, UUID.class));
+        assertEquals(SOME_UUID, read(SqlType.BYTEA, bytes, UUID.class));
     }
 }

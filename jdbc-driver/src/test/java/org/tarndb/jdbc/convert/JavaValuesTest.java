@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -40,7 +41,7 @@ class JavaValuesTest {
                 Arguments.of("x", TypeKind.VARCHAR, "x"),
                 Arguments.of('x', TypeKind.VARCHAR, "x"),
                 Arguments.of(true, TypeKind.BOOLEAN, true),
-                Arguments.of((byte) 1, TypeKind.TINYINT, 1L),
+                Arguments.of((byte) 1, TypeKind.SMALLINT, 1L),
                 Arguments.of((short) 1, TypeKind.SMALLINT, 1L),
                 Arguments.of(1, TypeKind.INTEGER, 1L),
                 Arguments.of(1L, TypeKind.BIGINT, 1L),
@@ -49,25 +50,22 @@ class JavaValuesTest {
                 Arguments.of(BigInteger.TEN.pow(20), TypeKind.DECIMAL, new BigDecimal("100000000000000000000")),
                 Arguments.of(new UUID(1, 2), TypeKind.UUID, new UUID(1, 2)),
                 Arguments.of(LocalDate.of(1970, 1, 2), TypeKind.DATE, 1L),
-                Arguments.of(LocalTime.of(0, 0, 1), TypeKind.TIME, 1_000_000_000L),
+                Arguments.of(LocalTime.of(0, 0, 1), TypeKind.TIME, 1_000_000L),
                 Arguments.of(LocalDateTime.of(1970, 1, 1, 0, 0, 1, 1_999), TypeKind.TIMESTAMP, 1_000_001L),
                 Arguments.of(
                         OffsetDateTime.of(2024, 1, 1, 0, 0, 0, 1_999, ZoneOffset.ofHours(2)),
                         TypeKind.TIMESTAMP_WITH_TIME_ZONE,
-                        OffsetDateTime.of(2024, 1, 1, 0, 0, 0, 1_000, ZoneOffset.ofHours(2))),
+                        1_704_060_000_000_001L),
                 Arguments.of(
                         ZonedDateTime.of(2024, 1, 1, 0, 0, 0, 0, ZoneId.of("Asia/Tokyo")),
                         TypeKind.TIMESTAMP_WITH_TIME_ZONE,
-                        OffsetDateTime.of(2024, 1, 1, 0, 0, 0, 0, ZoneOffset.ofHours(9))),
-                Arguments.of(
-                        Instant.EPOCH,
-                        TypeKind.TIMESTAMP_WITH_TIME_ZONE,
-                        OffsetDateTime.of(1970, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC)),
+                        1_704_034_800_000_000L),
+                Arguments.of(Instant.EPOCH, TypeKind.TIMESTAMP_WITH_TIME_ZONE, 0L),
                 Arguments.of(java.sql.Date.valueOf("1970-01-02"), TypeKind.DATE, 1L),
-                Arguments.of(Time.valueOf("00:00:01"), TypeKind.TIME, 1_000_000_000L),
+                Arguments.of(Time.valueOf("00:00:01"), TypeKind.TIME, 1_000_000L),
                 Arguments.of(Timestamp.valueOf("1970-01-01 00:00:01"), TypeKind.TIMESTAMP, 1_000_000L),
-                Arguments.of(Period.of(1, 2, 0), TypeKind.INTERVAL_YEAR_MONTH, 14L),
-                Arguments.of(Duration.ofMillis(-1), TypeKind.INTERVAL_DAY_TIME, -1000L),
+                Arguments.of(Period.of(1, 2, 0), TypeKind.INTERVAL, new Interval(14, 0, 0)),
+                Arguments.of(Duration.ofMillis(-1), TypeKind.INTERVAL, Interval.ofMicros(-1000)),
                 Arguments.of(new TextLob("text"), TypeKind.VARCHAR, "text"),
                 Arguments.of(new StringReader("text"), TypeKind.VARCHAR, "text"),
                 Arguments.of(new char[] {'a', 'b'}, TypeKind.VARCHAR, "ab"));
@@ -92,25 +90,20 @@ class JavaValuesTest {
     }
 
     @Test
-    void infersDecimalPrecisionAndScale() throws SQLException {
+    void keepsDecimalScale() throws SQLException {
         assertEquals(
-                SqlType.decimal(4, 2), JavaValues.of(new BigDecimal("12.30")).type());
-        assertEquals(
-                SqlType.decimal(3, 3), JavaValues.of(new BigDecimal("0.001")).type());
-        assertEquals(SqlType.decimal(1, 0), JavaValues.of(BigDecimal.ZERO).type());
+                new BigDecimal("12.30"), JavaValues.of(new BigDecimal("12.30")).value());
         SqlValue big = JavaValues.of(new BigDecimal("1E+3"));
-        assertEquals(SqlType.decimal(4, 0), big.type());
+        assertEquals(SqlType.NUMERIC, big.type());
         assertEquals(new BigDecimal("1000"), big.value());
     }
 
     @Test
     void rejectsUnrepresentableValues() {
         assertState("22018", new Object());
-        assertState("22018", Period.of(0, 1, 1));
-        assertState("22003", new BigDecimal("1E+200"));
-        assertState("22003", new BigDecimal("1E-200"));
+        assertState("0A000", new int[][] {{1}});
         assertState("22003", new BigDecimal("1E+999999999"));
-        assertState("22008", LocalDateTime.MAX);
+        assertState("22008", LocalDateTime.MAX.minusDays(1));
         assertState("22008", Duration.ofSeconds(Long.MAX_VALUE));
     }
 
@@ -161,11 +154,11 @@ class JavaValuesTest {
     void rejectsOverflowAndUnsupportedTarget() {
         assertEquals(
                 "22003",
-                assertThrows(SQLException.class, () -> JavaValues.convert(300, Types.TINYINT, JavaValues.NO_SCALE))
+                assertThrows(SQLException.class, () -> JavaValues.convert(40_000, Types.SMALLINT, JavaValues.NO_SCALE))
                         .getSQLState());
         assertEquals(
                 "0A000",
-                assertThrows(SQLException.class, () -> JavaValues.convert(1, Types.ARRAY, JavaValues.NO_SCALE))
+                assertThrows(SQLException.class, () -> JavaValues.convert(1, Types.STRUCT, JavaValues.NO_SCALE))
                         .getSQLState());
     }
 

@@ -17,7 +17,7 @@ import org.tarndb.storage.type.TypeKind;
 /** Conversion of syntax-tree literals to typed constants. */
 public final class LiteralBinder {
     /** The type of TIME literals. It has the maximum precision so that no digits are lost. */
-    public static final SqlType TIME = new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
+    public static final SqlType TIME = SqlType.of(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
 
     private static final Pattern ZONED = Pattern.compile(".*:\\d{2}(\\.\\d+)? ?([+-]\\d{1,2}:\\d{2}|Z)");
 
@@ -29,7 +29,7 @@ public final class LiteralBinder {
      */
     public static @Nullable Literal bind(org.tarndb.parser.ast.expression.Literal node) {
         if (node instanceof NullLiteral) {
-            return Literal.ofNull(SqlType.NULL);
+            return Literal.ofNull(SqlType.UNKNOWN);
         }
         if (node instanceof BooleanLiteral literal) {
             return literal.value() ? Literal.TRUE : Literal.FALSE;
@@ -45,7 +45,7 @@ public final class LiteralBinder {
             return new Literal(SqlType.VARCHAR, literal.value());
         }
         if (node instanceof BinaryLiteral literal) {
-            return new Literal(SqlType.VARBINARY, literal.value());
+            return new Literal(SqlType.BYTEA, literal.value());
         }
 
         return null;
@@ -82,9 +82,7 @@ public final class LiteralBinder {
                 || !node.type().name().toString().matches("date|time|timestamp|timestamptz|interval")) {
             return null;
         }
-        if (IntervalParser.isLiteral(node)) {
-            return IntervalParser.bind(node);
-        }
+        
         SqlType type = switch (node.type().builtinName()) {
             case "time" -> TIME;
             case "timestamp" -> ZONED.matcher(text.value()).matches() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;

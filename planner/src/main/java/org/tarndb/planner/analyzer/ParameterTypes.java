@@ -41,11 +41,11 @@ public final class ParameterTypes {
      */
     public static SqlType widen(SqlType type) {
         return switch (type.kind()) {
-            case TINYINT, SMALLINT, INTEGER -> SqlType.BIGINT;
-            case CHAR, VARCHAR -> SqlType.VARCHAR;
-            case BINARY, VARBINARY -> SqlType.VARBINARY;
+            case SMALLINT, INTEGER -> SqlType.BIGINT;
+            case CHAR, VARCHAR, TEXT -> SqlType.VARCHAR;
+            case BYTEA -> SqlType.BYTEA;
             case REAL -> SqlType.DOUBLE;
-            case TIME -> new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
+            case TIME -> SqlType.of(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
             case TIMESTAMP -> SqlType.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> SqlType.TIMESTAMP_TZ;
             default -> type;

@@ -240,12 +240,12 @@ public final class SimpleBinder {
     private static boolean areComparable(SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
-        return a != TypeKind.NULL
-                && b != TypeKind.NULL
+        return a != TypeKind.UNKNOWN
+                && b != TypeKind.UNKNOWN
                 && (a == b
                         || (a.isNumeric() && b.isNumeric())
                         || (a.isCharacter() && b.isCharacter())
-                        || (a.isBinary() && b.isBinary()));
+                        || (a == TypeKind.BYTEA && b == TypeKind.BYTEA));
     }
 
     private static Function functionOf(Comparison node) {

@@ -21,11 +21,11 @@ public final class StoreAssignment {
     public static boolean isAllowed(SqlType from, SqlType to) {
         TypeKind a = from.kind();
         TypeKind b = to.kind();
-        return a == TypeKind.NULL
+        return a == TypeKind.UNKNOWN
                 || a == b
                 || (a.isNumeric() && b.isNumeric())
                 || (a.isCharacter() && b.isCharacter())
-                || (a.isBinary() && b.isBinary())
+                || (a == TypeKind.BYTEA && b == TypeKind.BYTEA)
                 || (isTimestamp(a) && isTimestamp(b))
                 || (a == TypeKind.DATE && isTimestamp(b));
     }

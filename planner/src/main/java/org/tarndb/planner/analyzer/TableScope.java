@@ -50,7 +50,7 @@ public final class TableScope {
             usedColumns.add(ordinal);
         }
         if (ordinal < 0) {
-            return new ColumnRef(outputIndex, SqlType.VARBINARY, false);
+            return new ColumnRef(outputIndex, SqlType.BYTEA, false);
         }
         ColumnDef column = table.columns().get(ordinal);
         return new ColumnRef(outputIndex, column.type(), column.nullable());

@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -88,6 +89,9 @@ public interface Session extends AutoCloseable {
 
     /** Sets the access mode of subsequent transactions. Fails with {@code ACTIVE_TRANSACTION} inside one. */
     void setReadOnly(boolean readOnly);
+
+    /** Returns the session time zone. */
+    ZoneId zone();
 
     String schema();
 

@@ -1,7 +1,6 @@
 package org.tarndb.planner.calcite;
 
 import java.math.BigDecimal;
-import java.time.OffsetDateTime;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
@@ -14,8 +13,8 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.VersionSelector;
 
@@ -91,11 +90,11 @@ final class SnapshotArguments {
 
     private static SnapshotSource timestamp(SnapshotLocation location, Cast literal) {
         org.tarndb.planner.expr.Literal time = LiteralBinder.bindTyped(literal);
-        if (time != null && time.value() instanceof OffsetDateTime timestamp) {
-            return SnapshotSource.of(location, new VersionSelector.At(timestamp.toInstant()));
+        if (time != null && time.type().dependsOnZone() && time.value() instanceof Long instant) {
+            return SnapshotSource.of(location, new VersionSelector.At(DateTimes.toInstant(instant)));
         }
         if (time != null && time.type().kind() == TypeKind.TIMESTAMP && time.value() instanceof Long micros) {
-            return SnapshotSource.at(location, Values.toLocalDateTime(micros));
+            return SnapshotSource.at(location, DateTimes.toLocalDateTime(micros));
         }
         throw invalid("time of snapshot(...) must be a TIMESTAMP literal", literal);
     }

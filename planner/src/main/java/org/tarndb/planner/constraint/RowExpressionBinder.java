@@ -63,7 +63,7 @@ public final class RowExpressionBinder {
     public BoundRowExpression bind(Expression node) {
         BoundRowExpression simple = bindSimple(node, false);
         BoundRowExpression bound = simple != null ? simple : bindWithCalcite(node);
-        if (bound.expr().type().kind() == TypeKind.NULL) {
+        if (bound.expr().type().kind() == TypeKind.UNKNOWN) {
             throw wrongType(node, "has no data type").withHint("Add an explicit cast.");
         }
         return bound;

@@ -9,7 +9,6 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Values;
 import org.tarndb.txn.statement.RowCheck;
 
 /** The compiled check constraints of a table. Immutable and thread-safe. */
@@ -49,7 +48,7 @@ public final class TableChecks {
         List<String> values = new ArrayList<>();
         for (int column : condition.columns()) {
             values.add(table.columns().get(column).name() + " = "
-                    + Values.literal(table.layout().type(column), table.layout().get(row, column)));
+                    + table.layout().type(column).literal(table.layout().get(row, column)));
         }
         return values.isEmpty() ? "" : " with " + String.join(", ", values);
     }

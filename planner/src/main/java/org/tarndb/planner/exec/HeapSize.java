@@ -1,45 +1,26 @@
 package org.tarndb.planner.exec;
 
-import java.math.BigDecimal;
-import java.time.OffsetDateTime;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.SqlType;
 
-/** Estimates of the heap size of values, in bytes. */
+/** Estimates of the heap size of nullable values and rows, in bytes. */
 public final class HeapSize {
-    static final int REFERENCE = 8;
-    private static final int OBJECT = 24;
-
-    /** A BigDecimal with more digits than this also allocates a BigInteger. */
-    private static final int COMPACT_DIGITS = 18;
+    private static final int REFERENCE = 8;
+    private static final int ARRAY_HEADER = 24;
 
     private HeapSize() {}
 
-    public static long of(@Nullable Object value) {
-        if (value == null) {
-            return 0;
-        }
-        if (value instanceof String text) {
-            return 2L * OBJECT + (isLatin(text) ? 1L : 2L) * text.length();
-        }
-        if (value instanceof byte[] bytes) {
-            return OBJECT + bytes.length;
-        }
-        if (value instanceof BigDecimal number) {
-            return number.precision() <= COMPACT_DIGITS ? 2L * OBJECT : 4L * OBJECT + number.precision() / 2;
-        }
-        if (value instanceof OffsetDateTime) {
-            return 4L * OBJECT; // Includes its LocalDateTime, LocalDate and LocalTime.
-        }
-        return value instanceof Object[] array ? OBJECT + (long) array.length * (REFERENCE + OBJECT) : OBJECT;
+    public static long of(SqlType type, @Nullable Object value) {
+        return value == null ? 0 : type.heapBytes(value);
     }
 
-    /** Returns whether the string is Latin-1, which the JVM stores in one byte per character. */
-    private static boolean isLatin(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) > 0xFF) {
-                return false;
-            }
+    /** Returns the size of an array and its values. */
+    public static long ofRow(List<SqlType> types, @Nullable Object[] values) {
+        long bytes = ARRAY_HEADER;
+        for (int i = 0; i < values.length; i++) {
+            bytes += REFERENCE + of(types.get(i), values[i]);
         }
-        return true;
+        return bytes;
     }
 }

@@ -188,7 +188,11 @@ public abstract sealed class KeyTable implements AutoCloseable {
             if (existing != null) {
                 return existing;
             }
-            reserve(ENTRY_BYTES + HeapSize.of(key instanceof Composite composite ? composite.values : key));
+            long bytes = ENTRY_BYTES;
+            for (int i = 0; i < commonTypes.length; i++) {
+                bytes += HeapSize.of(commonTypes[i].target(), keys[i].get(position));
+            }
+            reserve(bytes);
             int number = numbers.size();
             numbers.put(key, number);
             return number;

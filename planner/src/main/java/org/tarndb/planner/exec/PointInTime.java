@@ -1,8 +1,6 @@
 package org.tarndb.planner.exec;
 
-import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.vector.Batch;
@@ -49,11 +47,7 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
         if (converted == null) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "argument of " + text + " must not be null");
         }
-        return converted instanceof OffsetDateTime time ? micros(time) : (Long) converted;
-    }
-
-    private static long micros(OffsetDateTime time) {
-        return TimeUnit.SECONDS.toMicros(time.toEpochSecond()) + TimeUnit.NANOSECONDS.toMicros(time.getNano());
+        return (Long) converted;
     }
 
     private @Nullable Object value(ExecutionContext context) {

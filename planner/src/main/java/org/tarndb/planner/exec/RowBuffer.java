@@ -17,6 +17,7 @@ public final class RowBuffer implements AutoCloseable {
     private static final int CHUNK_MASK = CHUNK_ROWS - 1;
 
     private final Representation[] representations;
+    private final List<SqlType> types;
     private final MemoryBudget memory;
     private final String operatorName;
     private final List<ColumnVector[]> chunks = new ArrayList<>();
@@ -26,6 +27,7 @@ public final class RowBuffer implements AutoCloseable {
     /** Creates an empty buffer. {@code operatorName} is reported in the error if the memory budget is exceeded. */
     public RowBuffer(List<SqlType> types, MemoryBudget memory, String operatorName) {
         this.representations = types.stream().map(SqlType::representation).toArray(Representation[]::new);
+        this.types = types;
         this.memory = memory;
         this.operatorName = operatorName;
     }
@@ -58,7 +60,7 @@ public final class RowBuffer implements AutoCloseable {
         for (int i = 0; i < chunk.length; i++) {
             chunk[i].copy(size & CHUNK_MASK, batch.column(i), position);
             if (representations[i] == Representation.OBJECT) {
-                objectBytes += HeapSize.of(chunk[i].get(size & CHUNK_MASK));
+                objectBytes += HeapSize.of(types.get(i), chunk[i].get(size & CHUNK_MASK));
             }
         }
         reserve(objectBytes);

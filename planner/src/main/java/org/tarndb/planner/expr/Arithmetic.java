@@ -26,7 +26,7 @@ final class Arithmetic {
         SqlType left = call.arguments().get(0).type();
         SqlType right = call.arguments().get(1).type();
         SqlType type = call.type();
-        if (left.kind() == TypeKind.NULL || right.kind() == TypeKind.NULL) {
+        if (left.kind() == TypeKind.UNKNOWN || right.kind() == TypeKind.UNKNOWN) {
             return ExprCompiler.compile(Literal.ofNull(type));
         }
         if (!left.kind().isNumeric() || !right.kind().isNumeric()) {
@@ -150,7 +150,7 @@ final class Arithmetic {
 
     /** Floating-point arithmetic. Overflow and division by zero are errors. */
     private static final class DoubleArithmetic extends CompiledExpr {
-        private static final ComparisonType FORM = new ComparisonType(ComparisonType.Kind.DOUBLE, SqlType.DOUBLE);
+        private static final ComparisonType FORM = new ComparisonType(SqlType.DOUBLE);
 
         private final Function function;
         private final CompiledExpr left;

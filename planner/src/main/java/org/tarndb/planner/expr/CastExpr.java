@@ -26,32 +26,9 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
     static CompiledExpr compile(CastExpr cast) {
         SqlType from = cast.operand().type();
         CompiledExpr operand = ExprCompiler.compile(cast.operand());
-        return isIdentity(from, cast.type())
+        return Casts.isIdentity(from, cast.type())
                 ? new IdentityCastEvaluator(cast, operand)
                 : new CastEvaluator(cast, operand);
-    }
-
-    /** Returns whether a cast leaves the internal representation of every value unchanged. */
-    private static boolean isIdentity(SqlType from, SqlType to) {
-        if (from.kind() == TypeKind.CHAR || from.kind() == TypeKind.BINARY) {
-            return from.equals(to) || (from.kind() == TypeKind.CHAR && to.equals(SqlType.VARCHAR));
-        }
-        if (from.kind().isInteger() && to.kind().isInteger()) {
-            return from.kind().compareTo(to.kind()) <= 0;
-        }
-        if (from.kind() == TypeKind.REAL && to.kind() == TypeKind.DOUBLE_PRECISION) {
-            return true;
-        }
-        if (from.kind() != to.kind()) {
-            return false;
-        }
-        return switch (to.kind()) {
-            case DECIMAL -> from.scale() == to.scale() && from.precision() <= to.precision();
-            case VARCHAR, VARBINARY, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
-                to.precision() == SqlType.UNSPECIFIED
-                        || (from.precision() != SqlType.UNSPECIFIED && from.precision() <= to.precision());
-            default -> true;
-        };
     }
 
     /** A cast that converts or checks each value. */
@@ -66,8 +43,7 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
             this.operand = operand;
             this.from = cast.operand().type();
             this.to = cast.type();
-            this.usesZone =
-                    from.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE || to.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+            this.usesZone = from.dependsOnZone() || to.dependsOnZone();
         }
 
         @Override

@@ -43,9 +43,7 @@ final class CoercionEvaluator extends CompiledExpr {
             return result;
         }
         SqlType from = source().type();
-        ZoneId zone = commonType.kind() == ComparisonType.Kind.ZONED
-                ? context.session().zone()
-                : ZoneOffset.UTC;
+        ZoneId zone = commonType.dependsOnZone() ? context.session().zone() : ZoneOffset.UTC;
         for (int row = 0; row < input.size(); row++) {
             int position = input.position(row);
             Object value = values.get(position);

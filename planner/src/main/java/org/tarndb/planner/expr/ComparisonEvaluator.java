@@ -8,7 +8,7 @@ import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.Numbers;
 
 /** The evaluator for {@code =}, {@code <>}, {@code <}, {@code <=}, {@code >} and {@code >=}. */
 final class ComparisonEvaluator extends CompiledExpr {
@@ -53,10 +53,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         ColumnVector a = left.evaluate(input, context);
         ColumnVector b = right.evaluate(input, context);
         BooleanVector result = new BooleanVector(input.positions());
-        if (commonType.kind() == ComparisonType.Kind.NULL) {
-            result.setAllNull();
-            return result;
-        }
+
         unionNulls(input, a, b, result);
         switch (commonType.representation()) {
             case LONG -> compareLongs(input, ((LongVector) a).values(), ((LongVector) b).values(), result.values());
@@ -83,7 +80,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         int size = input.size();
         for (int row = 0; row < size; row++) {
             int i = input.position(row);
-            result[i] = accepts(Values.compareDoubles(a[i], b[i]));
+            result[i] = accepts(Numbers.compareDoubles(a[i], b[i]));
         }
     }
 

@@ -109,7 +109,7 @@ public final class Exprs {
         if (expr instanceof Case || expr instanceof Coalesce) {
             return children(expr).stream()
                     .anyMatch(child -> child.type().kind() != TypeKind.BOOLEAN
-                            && child.type().kind() != TypeKind.NULL
+                            && child.type().kind() != TypeKind.UNKNOWN
                             && isZoned(child) != isZoned(expr));
         }
         return expr instanceof InSet && mixesZoned(children(expr));
@@ -128,7 +128,7 @@ public final class Exprs {
     private static boolean mixesZoned(List<Expr> exprs) {
         return exprs.stream().anyMatch(Exprs::isZoned)
                 && exprs.stream().anyMatch(other -> switch (other.type().kind()) {
-                    case DATE, TIME, TIMESTAMP, CHAR, VARCHAR -> true;
+                    case DATE, TIME, TIMESTAMP, CHAR, VARCHAR, TEXT -> true;
                     default -> false;
                 });
     }

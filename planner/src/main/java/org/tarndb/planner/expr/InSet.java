@@ -46,9 +46,9 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
         ComparisonType commonType = ComparisonType.of(type, in.items().get(0).type());
         for (Expr item : in.items()) {
             boolean constant = item instanceof Literal || item instanceof ParameterRef;
-            boolean sameType = item.type().equals(SqlType.NULL)
+            boolean sameType = item.type().equals(SqlType.UNKNOWN)
                     || ComparisonType.of(type, item.type()).equals(commonType);
-            if (!constant || !sameType || commonType.kind() == ComparisonType.Kind.NULL) {
+            if (!constant || !sameType) {
                 return ExprCompiler.compile(toDisjunction(in));
             }
         }
@@ -81,15 +81,11 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
             this.items = in.items();
             this.compiledItems = ExprCompiler.compileAll(items);
             boolean allLiterals = items.stream().allMatch(item -> item instanceof Literal);
-            this.literals = allLiterals && commonType.kind() != ComparisonType.Kind.ZONED
-                    ? collect(ConstantContext.INSTANCE)
-                    : null;
+            this.literals = allLiterals && !commonType.dependsOnZone() ? collect(ConstantContext.INSTANCE) : null;
         }
 
         private Items collect(EvaluationContext context) {
-            ZoneId zone = commonType.kind() == ComparisonType.Kind.ZONED
-                    ? context.session().zone()
-                    : ZoneOffset.UTC;
+            ZoneId zone = commonType.dependsOnZone() ? context.session().zone() : ZoneOffset.UTC;
             Set<Object> values = new HashSet<>();
             boolean hasNull = false;
             for (int i = 0; i < items.size(); i++) {

@@ -2,7 +2,6 @@ package org.tarndb.planner.expr;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /**
  * A constant.
@@ -24,6 +23,6 @@ public record Literal(SqlType type, @Nullable Object value) implements Expr {
 
     @Override
     public String toString() {
-        return Values.literal(type, value);
+        return type.literal(value);
     }
 }

@@ -1,204 +1,112 @@
 package org.tarndb.planner.function;
 
-import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.UUID;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /**
  * The common type in which values of two SQL types are compared, hashed and grouped.
  *
- * <p>Numbers are compared exactly, or as doubles if either is approximate. If either string is a CHAR, the shorter one
- * is padded with spaces. A string compared with another type is parsed as that type.
+ * <p>Numbers are compared exactly, or as doubles if either is approximate. A string that is compared with another type
+ * is parsed as that type.
  *
- * @param target the SQL type to which strings and datetimes are converted
+ * @param target the unconstrained type to which both operands are converted
  */
-public record ComparisonType(Kind kind, SqlType target) {
-    /** The comparison methods. */
-    public enum Kind {
-        BOOLEAN(Representation.BOOLEAN),
-        LONG(Representation.LONG),
-        DOUBLE(Representation.DOUBLE),
-        DECIMAL(Representation.OBJECT),
-        TEXT(Representation.OBJECT),
-        PADDED_TEXT(Representation.OBJECT),
-        BINARY(Representation.OBJECT),
-        ZONED(Representation.OBJECT),
-        UUID(Representation.OBJECT),
-        /** At least one operand is an untyped NULL. */
-        NULL(Representation.OBJECT);
-
-        private final Representation representation;
-
-        Kind(Representation representation) {
-            this.representation = representation;
-        }
-
-        public Representation representation() {
-            return representation;
-        }
-    }
-
+public record ComparisonType(SqlType target) {
     /**
      * Returns the comparison type for two SQL types.
      *
-     * @throws TarnException DATATYPE_MISMATCH if the types are not comparable
+     * @throws TarnException UNDEFINED_FUNCTION if the types are not comparable
      */
     public static ComparisonType of(SqlType left, SqlType right) {
+        SqlType target = common(left, right);
+        if (!target.isComparable()) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_FUNCTION, "could not identify a comparison operator for type " + target);
+        }
+        return new ComparisonType(target);
+    }
+
+    private static SqlType common(SqlType left, SqlType right) {
         TypeKind a = left.kind();
         TypeKind b = right.kind();
-        if (a == TypeKind.NULL || b == TypeKind.NULL) {
-            return new ComparisonType(Kind.NULL, SqlType.NULL);
+        if (a.isNumeric() && b.isNumeric()) {
+            if (a.isApproximate() || b.isApproximate()) {
+                return SqlType.DOUBLE;
+            }
+            return a.isInteger() && b.isInteger() ? SqlType.BIGINT : SqlType.NUMERIC;
         }
         if (a.isCharacter() && b.isCharacter()) {
-            boolean padded = a == TypeKind.CHAR || b == TypeKind.CHAR;
-            return new ComparisonType(padded ? Kind.PADDED_TEXT : Kind.TEXT, SqlType.VARCHAR);
+            boolean padded = (a == TypeKind.CHAR || b == TypeKind.CHAR) && a != TypeKind.TEXT && b != TypeKind.TEXT;
+            return padded ? SqlType.BPCHAR : SqlType.TEXT;
         }
-        if (a.isCharacter()) {
-            return of(parseType(right), right);
+        if (b == TypeKind.UNKNOWN || left.unconstrained().equals(right.unconstrained())) {
+            return left.unconstrained();
+        }
+        if (a == TypeKind.UNKNOWN || a.isCharacter()) {
+            return right.unconstrained();
         }
         if (b.isCharacter()) {
-            return of(left, parseType(left));
+            return left.unconstrained();
         }
-        if (a.isNumeric() && b.isNumeric()) {
-            return ofNumbers(a, b);
+        if (a.isDateTime() && b.isDateTime()) {
+            return left.dependsOnZone() || right.dependsOnZone() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;
         }
-        return ofSameFamily(left, right);
+        return commonNested(left, right);
     }
 
-    private static ComparisonType ofNumbers(TypeKind a, TypeKind b) {
-        if (a.isApproximate() || b.isApproximate()) {
-            return new ComparisonType(Kind.DOUBLE, SqlType.DOUBLE);
+    private static SqlType commonNested(SqlType left, SqlType right) {
+        if (left.kind() == TypeKind.ARRAY && right.kind() == TypeKind.ARRAY) {
+            return SqlType.array(common(left.element(), right.element()));
         }
-        return a.isInteger() && b.isInteger()
-                ? new ComparisonType(Kind.LONG, SqlType.BIGINT)
-                : new ComparisonType(Kind.DECIMAL, SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 50));
-    }
-
-    private static ComparisonType ofSameFamily(SqlType left, SqlType right) {
-        TypeKind a = left.kind();
-        TypeKind b = right.kind();
-        if (isDateTime(a) && isDateTime(b)) {
-            if (a == TypeKind.TIMESTAMP_WITH_TIME_ZONE || b == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
-                return new ComparisonType(Kind.ZONED, SqlType.TIMESTAMP_TZ);
-            }
-            return new ComparisonType(Kind.LONG, a == b ? left : SqlType.TIMESTAMP);
-        }
-        if (a.isBinary() && b.isBinary()) {
-            return new ComparisonType(Kind.BINARY, SqlType.VARBINARY);
-        }
-        if (a != b) {
-            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "cannot compare types " + left + " and " + right)
+        if (left.kind() != TypeKind.ROW
+                || right.kind() != TypeKind.ROW
+                || left.fields().size() != right.fields().size()) {
+            throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, "cannot compare types " + left + " and " + right)
                     .withHint("Add an explicit type cast.");
         }
-        return switch (a) {
-            case BOOLEAN -> new ComparisonType(Kind.BOOLEAN, left);
-            case UUID -> new ComparisonType(Kind.UUID, left);
-            default -> new ComparisonType(Kind.LONG, left);
-        };
-    }
-
-    private static boolean isDateTime(TypeKind kind) {
-        return kind == TypeKind.DATE || kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
-    }
-
-    /** Returns the type used to parse a string that is compared with {@code type}, widened to avoid rounding. */
-    private static SqlType parseType(SqlType type) {
-        return switch (type.kind()) {
-            case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 50);
-            case REAL, DOUBLE_PRECISION -> SqlType.DOUBLE;
-            case TIME -> new SqlType(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
-            case BINARY -> SqlType.VARBINARY;
-            default -> type;
-        };
+        List<SqlType.Field> fields = new ArrayList<>();
+        for (SqlType.Field field : left.fields()) {
+            fields.add(new SqlType.Field(
+                    field.name(),
+                    common(field.type(), right.fields().get(fields.size()).type())));
+        }
+        return SqlType.row(fields);
     }
 
     public Representation representation() {
-        return kind.representation();
+        return target.representation();
+    }
+
+    /** Returns whether {@link #convert} may need the session time zone. */
+    public boolean dependsOnZone() {
+        return target.dependsOnZone();
     }
 
     /** Returns whether values of a SQL type can be compared without calling {@link #convert}. */
     public boolean acceptsUnchanged(SqlType from) {
-        return switch (kind) {
-            case LONG -> from.kind().isInteger() ? target.kind().isInteger() : from.kind() == target.kind();
-            case DOUBLE -> from.kind().isApproximate();
-            case DECIMAL -> from.kind() == TypeKind.DECIMAL;
-            case TEXT, PADDED_TEXT -> from.kind().isCharacter();
-            case BINARY -> from.kind().isBinary();
-            case BOOLEAN, ZONED, UUID -> from.kind() == target.kind();
-            case NULL -> true;
-        };
+        return Casts.isIdentity(from, target);
     }
 
     /** Converts a value of type {@code from} to this comparison type. */
     public Object convert(Object value, SqlType from, ZoneId zone) {
-        if (acceptsUnchanged(from)) {
-            return value;
-        }
-        if (kind == Kind.DOUBLE && value instanceof Number number) {
-            return number.doubleValue();
-        }
-        if (kind == Kind.DECIMAL && value instanceof Long number) {
-            return BigDecimal.valueOf(number);
-        }
-        Object converted = Casts.cast(value, from, target, zone);
-        if (converted == null) {
-            throw TarnException.internal("cast from " + from + " to " + target + " returned null");
-        }
-        return converted;
+        return acceptsUnchanged(from) ? value : Objects.requireNonNull(Casts.cast(value, from, target, zone));
     }
 
     /** Compares two converted values in SQL sort order. */
     public int compare(Object a, Object b) {
-        return kind == Kind.PADDED_TEXT ? comparePadded((String) a, (String) b) : Values.compare(a, b);
+        return target.compare(a, b);
     }
 
-    /**
-     * Returns a hash key for a converted value. Its {@code equals} and {@code hashCode} agree with {@link #compare}.
-     */
+    /** Returns a hash key for a converted value. Its {@code equals} and {@code hashCode} agree with {@link #compare}. */
     public Object hashKey(Object value) {
-        return switch (kind) {
-            case DOUBLE -> (Double) value == 0 ? (Object) 0.0 : value;
-            case DECIMAL -> ((BigDecimal) value).stripTrailingZeros();
-            case PADDED_TEXT -> stripBlanks((String) value);
-            case BINARY -> ByteBuffer.wrap((byte[]) value);
-            case ZONED -> ((OffsetDateTime) value).toInstant();
-            default -> value;
-        };
-    }
-
-    static int comparePadded(String a, String b) {
-        int common = Math.min(a.length(), b.length());
-        if (a.length() == b.length()) {
-            return Values.compareCodePoints(a, b);
-        }
-        boolean aShorter = a.length() == common;
-        String longer = aShorter ? b : a;
-        if (!longer.regionMatches(0, aShorter ? a : b, 0, common)) {
-            return Values.compareCodePoints(a, b);
-        }
-        for (int i = common; i < longer.length(); i++) {
-            int order = Character.compare(' ', longer.charAt(i));
-            if (order != 0) {
-                return aShorter ? order : -order;
-            }
-        }
-        return 0;
-    }
-
-    static String stripBlanks(String text) {
-        int end = text.length();
-        while (end > 0 && text.charAt(end - 1) == ' ') {
-            end--;
-        }
-        return text.substring(0, end);
+        return target.hashKey(value);
     }
 }

@@ -12,9 +12,9 @@ import java.util.Locale;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /**
  * Extraction, truncation and arithmetic by datetime field name.
@@ -31,8 +31,7 @@ final class DateTimeFields {
     /** Extracts a field as a Long, or as a BigDecimal if the field can have a fraction. */
     static Object extract(String field, Object value, SqlType type) {
         return switch (type.kind()) {
-            case INTERVAL_YEAR_MONTH -> ofMonths(field, (Long) value);
-            case INTERVAL_DAY_TIME -> ofMicros(field, (Long) value);
+            case INTERVAL -> ofMicros(field, ((Interval) value).toMicros());
             default -> ofDateTime(field, value, type);
         };
     }
@@ -42,7 +41,7 @@ final class DateTimeFields {
             case "YEAR" -> months / 12;
             case "MONTH" -> months % 12;
             case "QUARTER" -> months % 12 / 3 + 1;
-            default -> throw unsupportedField(field, SqlType.INTERVAL_YEAR_MONTH);
+            default -> throw unsupportedField(field, SqlType.INTERVAL);
         };
     }
 
@@ -56,7 +55,7 @@ final class DateTimeFields {
             case "MILLISECOND" -> BigDecimal.valueOf(micros % (60 * MICROS_PER_SECOND), 3);
             case "MICROSECOND" -> micros % (60 * MICROS_PER_SECOND);
             case "EPOCH" -> BigDecimal.valueOf(micros, 6);
-            default -> throw unsupportedField(field, SqlType.INTERVAL_DAY_TIME);
+            default -> throw unsupportedField(field, SqlType.INTERVAL);
         };
     }
 
@@ -130,7 +129,7 @@ final class DateTimeFields {
         return switch (type.kind()) {
             case DATE -> dateTime.toLocalDate().toEpochDay();
             case TIME -> dateTime.toLocalTime().toNanoOfDay();
-            default -> Values.toMicros(dateTime);
+            default -> DateTimes.toMicros(dateTime);
         };
     }
 
@@ -208,7 +207,7 @@ final class DateTimeFields {
         return switch (type.kind()) {
             case DATE -> LocalDate.ofEpochDay((Long) value).atStartOfDay();
             case TIME -> LocalDate.EPOCH.atTime(LocalTime.ofNanoOfDay((Long) value));
-            case TIMESTAMP -> Values.toLocalDateTime((Long) value);
+            case TIMESTAMP -> DateTimes.toLocalDateTime((Long) value);
             case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) value).toLocalDateTime();
             default -> throw unsupportedField("datetime", type);
         };

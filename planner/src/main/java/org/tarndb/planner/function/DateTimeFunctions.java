@@ -22,7 +22,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** The date and time functions. */
 final class DateTimeFunctions {
@@ -32,13 +31,10 @@ final class DateTimeFunctions {
         return switch (function) {
             case CURRENT_DATE ->
                 (arguments, context) -> now(context).toLocalDate().toEpochDay();
-            case LOCALTIME ->
-                (arguments, context) ->
-                        DateTimes.truncate(now(context).toLocalTime().toNanoOfDay(), type);
+            case LOCALTIME -> (arguments, context) -> now(context).toLocalTime().toNanoOfDay() / 1000;
             case LOCALTIMESTAMP ->
-                (arguments, context) ->
-                        DateTimes.truncate(Values.toMicros(now(context).toLocalDateTime()), type);
-            case CURRENT_TIMESTAMP -> (arguments, context) -> DateTimes.truncate(now(context), type);
+                (arguments, context) -> DateTimes.toMicros(now(context).toLocalDateTime());
+            case CURRENT_TIMESTAMP -> (arguments, context) -> DateTimes.toMicros(context.statementTime());
             case EXTRACT ->
                 (arguments, context) -> DateTimeFields.extract(field(arguments), argument(arguments, 1), types.get(1));
             case DATE_TRUNC ->
@@ -59,7 +55,7 @@ final class DateTimeFunctions {
                 (arguments, context) -> checkFields(() -> time(arguments, 0).toNanoOfDay());
             case MAKE_TIMESTAMP ->
                 (arguments, context) ->
-                        checkFields(() -> Values.toMicros(date(arguments).atTime(time(arguments, 3))));
+                        checkFields(() -> DateTimes.toMicros(date(arguments).atTime(time(arguments, 3))));
             default -> null;
         };
     }
@@ -79,20 +75,20 @@ final class DateTimeFunctions {
     private static Object atZone(Object value, Object zoneValue, SqlType zoneType) {
         ZoneId zone = zone(zoneValue, zoneType);
         if (value instanceof OffsetDateTime dateTime) {
-            return Values.toMicros(dateTime.atZoneSameInstant(zone).toLocalDateTime());
+            return DateTimes.toMicros(dateTime.atZoneSameInstant(zone).toLocalDateTime());
         }
-        return Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime();
+        return DateTimes.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime();
     }
 
     private static ZoneId zone(Object value, SqlType type) {
         try {
-            return type.kind() == TypeKind.INTERVAL_DAY_TIME
+            return type.kind() == TypeKind.INTERVAL
                     ? ZoneOffset.ofTotalSeconds(Math.toIntExact((Long) value / DateTimes.MICROS_PER_SECOND))
                     : ZoneId.of(((String) value).strip());
         } catch (DateTimeException | ArithmeticException e) {
             throw new TarnException(
                             ErrorCode.INVALID_PARAMETER_VALUE,
-                            "time zone \"" + Values.print(type, value) + "\" not recognized",
+                            "time zone \"" + type.format(value, ZoneOffset.UTC) + "\" not recognized",
                             e)
                     .withHint("Use a name such as 'Europe/Berlin' or an offset such as '+01:00'.");
         }

@@ -64,8 +64,6 @@ final class MiscFunctions {
     }
 
     private static ZoneId zone(ComparisonType commonType, EvaluationContext context) {
-        return commonType.kind() == ComparisonType.Kind.ZONED
-                ? context.session().zone()
-                : ZoneOffset.UTC;
+        return commonType.dependsOnZone() ? context.session().zone() : ZoneOffset.UTC;
     }
 }

@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** Arithmetic on datetimes and intervals (ISO/IEC 9075-2, subclauses 6.35 and 6.37). */
 public final class TemporalArithmetic {
@@ -48,19 +48,16 @@ public final class TemporalArithmetic {
     }
 
     private static boolean isInterval(SqlType type) {
-        return type.kind() == TypeKind.INTERVAL_YEAR_MONTH || type.kind() == TypeKind.INTERVAL_DAY_TIME;
+        return type.kind() == TypeKind.INTERVAL || type.kind() == TypeKind.INTERVAL;
     }
 
     private static Object plus(
             Object dateTime, SqlType dateTimeType, Object step, SqlType stepType, int sign, SqlType type) {
         return checkOverflow(() -> {
-            long count = Math.multiplyExact((Long) step, sign);
-            return switch (stepType.kind()) {
-                case INTERVAL_YEAR_MONTH -> plusMonths(dateTime, dateTimeType, count);
-                case INTERVAL_DAY_TIME -> plusMicros(dateTime, dateTimeType, count, type);
-                default ->
-                    plusMicros(dateTime, dateTimeType, Math.multiplyExact(count, DateTimes.MICROS_PER_DAY), type);
-            };
+            Interval interval =
+                    step instanceof Interval given ? given : new Interval(0, Math.toIntExact((Long) step), 0);
+            long start = micros(dateTime, dateTimeType);
+            return plusMicros(dateTime, dateTimeType, interval.multiply(sign).addTo(start) - start, type);
         });
     }
 
@@ -71,8 +68,8 @@ public final class TemporalArithmetic {
                 DateTimes.checkDay(
                         LocalDate.ofEpochDay((Long) dateTime).plusMonths(months).toEpochDay());
             case TIMESTAMP ->
-                DateTimes.checkMicros(
-                        Values.toMicros(Values.toLocalDateTime((Long) dateTime).plusMonths(months)));
+                DateTimes.checkMicros(DateTimes.toMicros(
+                        DateTimes.toLocalDateTime((Long) dateTime).plusMonths(months)));
             case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) dateTime).plusMonths(months);
             default -> throw unsupportedType(dateTimeType);
         };
@@ -87,18 +84,17 @@ public final class TemporalArithmetic {
                         ? DateTimes.checkMicros(sum)
                         : DateTimes.checkDay(Math.floorDiv(sum, DateTimes.MICROS_PER_DAY));
             }
-            case TIME ->
-                Math.floorMod((Long) dateTime + micros % DateTimes.MICROS_PER_DAY * 1000, DateTimes.NANOS_PER_DAY);
+            case TIME -> Math.floorMod((Long) dateTime + micros % DateTimes.MICROS_PER_DAY, DateTimes.MICROS_PER_DAY);
             case TIMESTAMP -> DateTimes.checkMicros(Math.addExact((Long) dateTime, micros));
-            case TIMESTAMP_WITH_TIME_ZONE -> ((OffsetDateTime) dateTime).plus(micros, ChronoUnit.MICROS);
+            case TIMESTAMP_WITH_TIME_ZONE -> (Long) dateTime + micros;
             default -> throw unsupportedType(dateTimeType);
         };
     }
 
     private static Object difference(Object a, SqlType aType, Object b, SqlType bType, SqlType type) {
-        if (type.kind() == TypeKind.INTERVAL_YEAR_MONTH) {
+        if (type.kind() == TypeKind.INTERVAL) {
             return ChronoUnit.MONTHS.between(
-                    Values.toLocalDateTime(micros(b, bType)), Values.toLocalDateTime(micros(a, aType)));
+                    DateTimes.toLocalDateTime(micros(b, bType)), DateTimes.toLocalDateTime(micros(a, aType)));
         }
         long difference = Math.subtractExact(micros(a, aType), micros(b, bType));
         return type.kind().isInteger() ? difference / DateTimes.MICROS_PER_DAY : difference;
@@ -109,7 +105,7 @@ public final class TemporalArithmetic {
             case DATE -> (Long) value * DateTimes.MICROS_PER_DAY;
             case TIME -> (Long) value / 1000;
             case TIMESTAMP -> (Long) value;
-            case TIMESTAMP_WITH_TIME_ZONE -> Values.toMicros(((OffsetDateTime) value).toInstant());
+            case TIMESTAMP_WITH_TIME_ZONE -> (Long) value;
             default -> throw unsupportedType(type);
         };
     }

@@ -5,6 +5,7 @@ import static org.tarndb.planner.function.ScalarFunction.integer;
 import static org.tarndb.planner.function.ScalarFunction.text;
 
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /** Functions on character and binary strings. Positions start at 1 and count code points or bytes. */
 final class TextFunctions {
@@ -87,7 +87,7 @@ final class TextFunctions {
         boolean first = true;
         for (int i = from; i < arguments.length; i++) {
             if (arguments[i] != null) {
-                joined.append(first ? "" : separator).append(Values.print(types.get(i), arguments[i]));
+                joined.append(first ? "" : separator).append(types.get(i).format(arguments[i], ZoneOffset.UTC));
                 first = false;
             }
         }

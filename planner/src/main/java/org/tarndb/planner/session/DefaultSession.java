@@ -416,6 +416,11 @@ public final class DefaultSession implements Session {
     // Settings and metadata
 
     @Override
+    public ZoneId zone() {
+        return settings.info().zone();
+    }
+
+    @Override
     public String schema() {
         return settings.info().schema();
     }

@@ -79,10 +79,10 @@ final class ParameterTyping {
 
     private static SqlType widen(SqlType type) {
         return switch (type.kind()) {
-            case TINYINT, SMALLINT, INTEGER -> SqlType.BIGINT;
+            case SMALLINT, INTEGER -> SqlType.BIGINT;
             case REAL -> SqlType.DOUBLE;
-            case CHAR, VARCHAR -> SqlType.VARCHAR;
-            case BINARY, VARBINARY -> SqlType.VARBINARY;
+            case CHAR, VARCHAR, TEXT -> SqlType.VARCHAR;
+            case BYTEA -> SqlType.BYTEA;
             case DECIMAL ->
                 type.scale() <= WIDE_DECIMAL.scale() && type.precision() - type.scale() <= 40 ? WIDE_DECIMAL : type;
             default -> type;

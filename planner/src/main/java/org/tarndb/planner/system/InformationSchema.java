@@ -4,9 +4,6 @@ import static org.tarndb.storage.type.SqlType.BIGINT;
 import static org.tarndb.storage.type.SqlType.INTEGER;
 import static org.tarndb.storage.type.SqlType.VARCHAR;
 
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +19,7 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
@@ -132,7 +130,9 @@ public final class InformationSchema {
                 number("numeric_precision"),
                 number("numeric_precision_radix"),
                 number("numeric_scale"),
-                number("datetime_precision"));
+                number("datetime_precision"),
+                text("udt_schema"),
+                text("udt_name"));
         add("columns", columns, (context, rows) -> {
             for (TableDef table : catalog(context).tables()) {
                 for (int i = 0; i < table.columns().size(); i++) {
@@ -146,9 +146,8 @@ public final class InformationSchema {
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
         TypeKind kind = type.kind();
-        boolean sized = kind.isCharacter() || kind.isBinary();
-        boolean datetime =
-                kind == TypeKind.TIME || kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+        boolean sized = kind.isCharacter() || kind == TypeKind.BYTEA;
+
         boolean decimal = kind == TypeKind.DECIMAL;
         Long precision = type.precision() == SqlType.UNSPECIFIED ? null : Long.valueOf(type.precision());
         return row(
@@ -161,10 +160,32 @@ public final class InformationSchema {
                 yesNo(column.nullable()),
                 kind.sqlName(),
                 sized ? precision : null,
-                decimal ? precision : null,
-                decimal ? 10L : null,
-                decimal ? Long.valueOf(type.scale()) : null,
-                datetime ? precision : null);
+                decimal ? precision : binaryPrecision(kind),
+                kind.isNumeric() ? Long.valueOf(decimal ? 10 : 2) : null,
+                kind.isInteger() || (decimal && precision != null) ? Long.valueOf(type.scale()) : null,
+                datetimePrecision(type),
+                type.baseType().kind() == TypeKind.ENUM
+                        ? type.baseType().enumDef().schema()
+                        : Catalog.PG_CATALOG,
+                type.shortName());
+    }
+
+    private static @Nullable Long binaryPrecision(TypeKind kind) {
+        return switch (kind) {
+            case SMALLINT -> 16L;
+            case INTEGER -> 32L;
+            case BIGINT -> 64L;
+            case REAL -> 24L;
+            case DOUBLE_PRECISION -> 53L;
+            default -> null;
+        };
+    }
+
+    private static @Nullable Long datetimePrecision(SqlType type) {
+        if (type.kind().hasFractionalSeconds()) {
+            return (long) (type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_TIME_PRECISION : type.precision());
+        }
+        return type.kind() == TypeKind.DATE ? Long.valueOf(0) : null;
     }
 
     private void addIndexesView() {
@@ -288,7 +309,7 @@ public final class InformationSchema {
                 bigint("tip_csn"),
                 bigint("confirmed_csn"),
                 bigint("prepared_commits"),
-                new Column("retention", SqlType.INTERVAL_DAY_TIME),
+                new Column("retention", SqlType.INTERVAL),
                 bigint("history_versions"),
                 bigint("history_oldest_csn"),
                 new Column("history_oldest_time", SqlType.TIMESTAMP_TZ),
@@ -300,12 +321,12 @@ public final class InformationSchema {
                 bigint("journal_forces"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
-                rows.add(statusRow(database.status(), context.session().zone()));
+                rows.add(statusRow(database.status()));
             }
         });
     }
 
-    private static @Nullable Object[] statusRow(DatabaseStatus status, ZoneId zone) {
+    private static @Nullable Object[] statusRow(DatabaseStatus status) {
         HistoryStatus history = status.history();
         boolean empty = history.versions() == 0;
         return row(
@@ -314,15 +335,10 @@ public final class InformationSchema {
                 status.tipCsn(),
                 status.confirmedCsn(),
                 (long) status.prepared(),
-                history.retentionMicros(),
+                Interval.ofMicros(history.retentionMicros()),
                 (long) history.versions(),
                 empty ? null : history.oldestCsn(),
-                empty
-                        ? null
-                        : Instant.EPOCH
-                                .plus(history.oldestMicros(), ChronoUnit.MICROS)
-                                .atZone(zone)
-                                .toOffsetDateTime(),
+                empty ? null : history.oldestMicros(),
                 history.bytes(),
                 status.transactionBytes(),
                 status.memoryLimitBytes(),

@@ -7,8 +7,6 @@ import static org.tarndb.planner.system.InformationSchema.yesNo;
 import static org.tarndb.storage.type.SqlType.TIMESTAMP_TZ;
 
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +20,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.TransactionInfo;
@@ -209,14 +208,13 @@ final class MonitoringViews {
         return new VirtualTable("tarn_index_builds", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
-                ZoneId zone = context.session().zone();
-                database.builds().statuses().forEach(status -> rows.add(indexBuildRow(status, zone)));
+                database.builds().statuses().forEach(status -> rows.add(indexBuildRow(status)));
             }
             return rows;
         });
     }
 
-    private static @Nullable Object[] indexBuildRow(BuildStatus status, ZoneId zone) {
+    private static @Nullable Object[] indexBuildRow(BuildStatus status) {
         BuildStatus.Metrics progress = status.metrics();
         BuildSettings settings = status.settings();
         TarnException failure = status.failure();
@@ -233,9 +231,9 @@ final class MonitoringViews {
             nullIfZero(progress.rowsPerSecond()),
             nullIfZero(settings.maxRowsPerSecond()),
             nullIfZero(settings.memoryBytes()),
-            time(progress.started(), zone),
-            time(progress.estimatedEnd(), zone),
-            time(progress.ended(), zone),
+            time(progress.started()),
+            time(progress.estimatedEnd()),
+            time(progress.ended()),
             status.waitReason() == null ? null : displayName(status.waitReason()),
             status.blockers().isEmpty() ? null : String.join(", ", status.blockers()),
             (long) progress.restarts(),
@@ -281,14 +279,13 @@ final class MonitoringViews {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 Catalog catalog = database.confirmedVersion().catalog();
-                ZoneId zone = context.session().zone();
-                database.publications().statuses().forEach(status -> rows.add(publicationRow(status, catalog, zone)));
+                database.publications().statuses().forEach(status -> rows.add(publicationRow(status, catalog)));
             }
             return rows;
         });
     }
 
-    private static @Nullable Object[] publicationRow(PublicationStatus status, Catalog catalog, ZoneId zone) {
+    private static @Nullable Object[] publicationRow(PublicationStatus status, Catalog catalog) {
         PublicationDef publication = status.definition();
         PublicationStatus.LastRun last = status.last();
         TarnException error = status.error();
@@ -300,8 +297,8 @@ final class MonitoringViews {
             publication.keepVersions() == 0 ? null : (long) publication.keepVersions(),
             publication.keepMillis() == 0 ? null : publication.keepMillis(),
             status.state().name(),
-            time(status.due(), zone),
-            last == null ? null : time(last.time(), zone),
+            time(status.due()),
+            last == null ? null : time(last.time()),
             last == null ? null : last.csn(),
             last == null ? null : last.files(),
             last == null ? null : last.rows(),
@@ -347,14 +344,13 @@ final class MonitoringViews {
         return new VirtualTable("tarn_publication_runs", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
-                ZoneId zone = context.session().zone();
-                database.publications().runs().forEach(status -> rows.add(publicationRunRow(status, zone)));
+                database.publications().runs().forEach(status -> rows.add(publicationRunRow(status)));
             }
             return rows;
         });
     }
 
-    private static @Nullable Object[] publicationRunRow(RunStatus status, ZoneId zone) {
+    private static @Nullable Object[] publicationRunRow(RunStatus status) {
         TarnException failure = status.failure();
         return new @Nullable Object[] {
             status.runId(),
@@ -367,9 +363,9 @@ final class MonitoringViews {
             status.rowsTotal() == RunStatus.UNKNOWN ? null : status.rowsTotal(),
             status.rowsPerSecond() == 0 ? null : status.rowsPerSecond(),
             status.bytesWritten(),
-            time(status.started(), zone),
-            time(status.estimatedEnd(), zone),
-            time(status.ended(), zone),
+            time(status.started()),
+            time(status.estimatedEnd()),
+            time(status.ended()),
             (long) status.restarts(),
             failure == null ? null : (long) failure.code().number(),
             failure == null ? null : failure.code().sqlState(),
@@ -377,8 +373,8 @@ final class MonitoringViews {
         };
     }
 
-    private static @Nullable OffsetDateTime time(@Nullable Instant instant, ZoneId zone) {
-        return instant == null ? null : instant.atZone(zone).toOffsetDateTime();
+    private static @Nullable Long time(@Nullable Instant instant) {
+        return instant == null ? null : DateTimes.toMicros(instant);
     }
 
     private static Column timestamp(String name) {

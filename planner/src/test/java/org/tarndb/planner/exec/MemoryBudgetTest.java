@@ -89,7 +89,7 @@ class MemoryBudgetTest {
     @Test
     void decimalSizeGrowsWithPrecision() {
         BigDecimal wide = new BigDecimal(BigInteger.TEN.pow(999));
-        assertTrue(HeapSize.of(wide) >= 999 * Math.log(10) / Math.log(2) / 8);
-        assertTrue(HeapSize.of(wide) > HeapSize.of(BigDecimal.ONE));
+        assertTrue(SqlType.NUMERIC.heapBytes(wide) >= 999 * Math.log(10) / Math.log(2) / 8);
+        assertTrue(SqlType.NUMERIC.heapBytes(wide) > SqlType.NUMERIC.heapBytes(BigDecimal.ONE));
     }
 }

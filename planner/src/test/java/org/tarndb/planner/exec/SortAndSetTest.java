@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -46,7 +44,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** Compares sorting, limits, set operations and recursion with models built from Java collections. */
 class SortAndSetTest {
@@ -75,14 +72,14 @@ class SortAndSetTest {
         return keys;
     }
 
-    private static Comparator<List<@Nullable Object>> comparator(List<SortKey> keys) {
+    private static Comparator<List<@Nullable Object>> comparator(Plan input, List<SortKey> keys) {
         return (a, b) -> {
             for (SortKey key : keys) {
                 Object x = a.get(key.column());
                 Object y = b.get(key.column());
                 int order = x == null || y == null
                         ? Boolean.compare(x == null, y == null) * (key.nullsFirst() ? -1 : 1)
-                        : Values.compare(x, y) * (key.descending() ? -1 : 1);
+                        : input.outputTypes().get(key.column()).compare(x, y) * (key.descending() ? -1 : 1);
                 if (order != 0) {
                     return order;
                 }
@@ -108,7 +105,7 @@ class SortAndSetTest {
             TestRows input = rows(random, random.nextInt(4) == 0 ? 0 : random.nextInt(300));
             List<SortKey> keys = randomKeys(random);
             List<List<@Nullable Object>> expected = lists(input);
-            expected.sort(comparator(keys));
+            expected.sort(comparator(input, keys));
             assertEquals(expected, PlanRunner.run(new Sort(input, keys)), "seed " + seed);
 
             int offset = random.nextInt(5);
@@ -124,7 +121,7 @@ class SortAndSetTest {
             while (fetch > 0
                     && to > from
                     && end < expected.size()
-                    && comparator(keys).compare(expected.get(to - 1), expected.get(end)) == 0) {
+                    && comparator(input, keys).compare(expected.get(to - 1), expected.get(end)) == 0) {
                 end++;
             }
             Plan ties = TopN.of(input, keys, number(offset), number(fetch), true, 1);
@@ -139,7 +136,7 @@ class SortAndSetTest {
 
         SqlType type = kind == TypeKind.DECIMAL
                 ? SqlType.decimal(40, 3)
-                : kind == TypeKind.CHAR ? SqlType.character(6) : new SqlType(kind, SqlType.UNSPECIFIED, 0);
+                : kind == TypeKind.CHAR ? SqlType.character(6) : SqlType.of(kind, SqlType.UNSPECIFIED, 0);
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -149,7 +146,7 @@ class SortAndSetTest {
             TestRows input = TestRows.of(List.of(type, SqlType.BIGINT), rows);
             SortKey key = new SortKey(0, random.nextBoolean(), random.nextBoolean());
             List<List<@Nullable Object>> expected = lists(input);
-            expected.sort(comparator(List.of(key)));
+            expected.sort(comparator(input, List.of(key)));
             assertEquals(expected, PlanRunner.run(new Sort(input, List.of(key))), "seed " + seed);
         }
     }
@@ -167,11 +164,10 @@ class SortAndSetTest {
                 new BigDecimal(BigInteger.valueOf(small), 3)
                         .add(new BigDecimal(wide ? "9007199254740993.000" : "0.000"));
             case CHAR -> String.valueOf(Casts.cast(text, SqlType.VARCHAR, type));
-            case VARCHAR -> text;
-            case BINARY, VARBINARY -> text.getBytes(StandardCharsets.UTF_8);
+            case VARCHAR, TEXT -> text;
+            case BYTEA -> text.getBytes(StandardCharsets.UTF_8);
             case UUID -> new java.util.UUID(wide ? small << 62 : small, small);
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                Instant.ofEpochSecond(small, wide ? 1000 : 0).atOffset(ZoneOffset.ofHours(random.nextInt(5)));
+
             default -> wide ? small + Long.MAX_VALUE - 2 : small;
         };
     }

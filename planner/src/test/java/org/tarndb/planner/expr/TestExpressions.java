@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -12,7 +13,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** Utilities for parsing and evaluating the compact expression notation used in tests. */
 final class TestExpressions {
@@ -29,13 +29,13 @@ final class TestExpressions {
         TypeKind kind = switch (matcher.group(1)) {
             case "DOUBLE" -> TypeKind.DOUBLE_PRECISION;
             case "TIMESTAMP_TZ" -> TypeKind.TIMESTAMP_WITH_TIME_ZONE;
-            case "YEAR_MONTH" -> TypeKind.INTERVAL_YEAR_MONTH;
-            case "DAY_TIME" -> TypeKind.INTERVAL_DAY_TIME;
+            case "YEAR_MONTH" -> TypeKind.INTERVAL;
+            case "DAY_TIME" -> TypeKind.INTERVAL;
             default -> TypeKind.valueOf(matcher.group(1));
         };
         int precision = matcher.group(2) == null ? SqlType.UNSPECIFIED : Integer.parseInt(matcher.group(2));
         int scale = matcher.group(3) == null ? 0 : Integer.parseInt(matcher.group(3));
-        return new SqlType(kind, precision, scale);
+        return SqlType.of(kind, precision, scale);
     }
 
     /** Parses a literal written as {@code TYPE:text} or {@code TYPE:NULL}. */
@@ -101,7 +101,7 @@ final class TestExpressions {
     }
 
     static String print(SqlType type, @Nullable Object value) {
-        String text = Values.print(type, value);
+        String text = type.format(value, ZoneOffset.UTC);
         return text == null ? "NULL" : text;
     }
 }

@@ -108,12 +108,12 @@ final class Client implements AutoCloseable {
             return SqlType.BOOLEAN;
         }
         if (value instanceof byte[]) {
-            return SqlType.VARBINARY;
+            return SqlType.BYTEA;
         }
         if (value instanceof UUID) {
             return SqlType.UUID;
         }
-        return value == null ? SqlType.NULL : SqlType.VARCHAR;
+        return value == null ? SqlType.UNKNOWN : SqlType.VARCHAR;
     }
 
     static List<List<@Nullable Object>> readAll(Rows rows) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotColumn;
@@ -192,7 +192,9 @@ final class MemoryTable {
         }
 
         private boolean isInRange(@Nullable Object[] row) {
-            return ranges.stream().allMatch(range -> contains(range, row[range.column()]));
+            return ranges.stream()
+                    .allMatch(range ->
+                            contains(version.columns().get(range.column()).type(), range, row[range.column()]));
         }
 
         @Override
@@ -209,12 +211,12 @@ final class MemoryTable {
         }
     }
 
-    private static boolean contains(ColumnRange range, @Nullable Object value) {
+    private static boolean contains(SqlType type, ColumnRange range, @Nullable Object value) {
         if (value == null) {
             return false;
         }
-        int low = range.low() == null ? 1 : Values.compare(value, range.low());
-        int high = range.high() == null ? -1 : Values.compare(value, range.high());
+        int low = range.low() == null ? 1 : type.compare(value, range.low());
+        int high = range.high() == null ? -1 : type.compare(value, range.high());
         return (low > 0 || (low == 0 && range.lowInclusive())) && (high < 0 || (high == 0 && range.highInclusive()));
     }
 }

@@ -243,10 +243,10 @@ class SnapshotCommandsTest {
     void acceptsIntervalParameter() {
         publish();
         PreparedSql expire = client.session().prepare("EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN ? VERSIONS AND ?");
-        assertEquals(List.of(SqlType.BIGINT, SqlType.INTERVAL_DAY_TIME), expire.parameterTypes());
+        assertEquals(List.of(SqlType.BIGINT, SqlType.INTERVAL), expire.parameterTypes());
         Parameters parameters = new Parameters(2);
         parameters.set(0, SqlType.BIGINT, 5L);
-        parameters.set(1, SqlType.INTERVAL_DAY_TIME, TimeUnit.DAYS.toMicros(2));
+        parameters.set(1, SqlType.INTERVAL, TimeUnit.DAYS.toMicros(2));
         client.session().execute(expire, parameters, 0, client.session().newCancellation());
         assertEquals(new RetentionPolicy(5, Duration.ofDays(2)), MemorySnapshots.at(uri).policy);
         assertEquals(new RetentionPolicy(5, Duration.ofHours(3)), expire("5 VERSIONS AND ?", "0 03:00:00"));

@@ -43,9 +43,9 @@ class SnapshotTypesTest {
                     "tz",
                     "TIMESTAMP WITH TIME ZONE",
                     List.of(
-                            "TIMESTAMP '2024-02-29 00:00:00+02:00'",
-                            "TIMESTAMP '2024-02-28 23:00:00-05:00'",
-                            "TIMESTAMP '2024-03-01 00:00:00+00:00'")),
+                            "TIMESTAMPTZ '2024-02-29 00:00:00+02:00'",
+                            "TIMESTAMPTZ '2024-02-28 23:00:00-05:00'",
+                            "TIMESTAMPTZ '2024-03-01 00:00:00+00:00'")),
             new Column(
                     "u",
                     "UUID",

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +15,7 @@ import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
+import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -77,7 +77,7 @@ public final class CatalogCodec {
         } else if (object instanceof ViewDef view) {
             writeView(writer, view);
         } else if (object instanceof SequenceDef sequence) {
-            writeSequence(writer, sequence);
+            writeSequence(writer, sequence); } else if (object instanceof TypeDef type) { writeEnum(writer, type.definition());
         } else {
             throw new IllegalArgumentException("cannot encode " + object.describe());
         }
@@ -88,7 +88,7 @@ public final class CatalogCodec {
         return switch (kind) {
             case TABLE -> readTable(reader);
             case VIEW -> readView(reader);
-            case SEQUENCE -> readSequence(reader);
+            case TYPE -> new TypeDef(readEnum(reader)); case SEQUENCE -> readSequence(reader);
             default -> throw reader.corruptionError("unexpected object kind " + kind);
         };
     }
@@ -423,19 +423,46 @@ public final class CatalogCodec {
             if (layout.isWellFormed(row)) {
                 return layout.get(row, 0);
             }
-        } catch (IllegalArgumentException | DateTimeException e) {
+        } catch (RuntimeException e) {
             throw reader.corruptionError("invalid stored default of type " + type + ": " + e.getMessage());
         }
         throw reader.corruptionError("invalid stored default of type " + type);
     }
 
     private static void writeType(ByteWriter writer, SqlType type) {
-        writer.putByte(type.kind().number()).putVarint(type.precision() + 1L).putVarint(type.scale());
+        writer.putByte(type.kind().number());
+        switch (type.kind()) {
+            case ARRAY -> writeType(writer, type.element());
+            case ENUM -> writeEnum(writer, type.enumDef());
+            default -> writer.putVarint(type.precision() + 1L).putVarint(type.scale());
+        }
+    }
+
+    private static void writeEnum(ByteWriter writer, EnumDef definition) {
+        writer.putVarint(definition.id()).putString(definition.schema()).putString(definition.name());
+        writer.putVarint(definition.labels().size());
+        definition.labels().forEach(writer::putString);
+        writer.putVarint(definition.keys().size());
+        definition.keys().forEach(writer::putVarint);
+    }
+
+    private static EnumDef readEnum(ByteReader reader) {
+        return new EnumDef(
+                reader.getVarint(),
+                reader.getString(),
+                reader.getString(),
+                readList(reader, ByteReader::getString),
+                readList(reader, ByteReader::getVarint));
     }
 
     private static SqlType readType(ByteReader reader) {
         try {
-            return new SqlType(TypeKind.ofNumber(reader.getByte()), reader.getInt() - 1, reader.getInt());
+            TypeKind kind = TypeKind.ofNumber(reader.getByte());
+            return switch (kind) {
+                case ARRAY -> SqlType.array(readType(reader));
+                case ENUM -> SqlType.enumOf(readEnum(reader));
+                default -> SqlType.of(kind, reader.getInt() - 1, reader.getInt());
+            };
         } catch (IllegalArgumentException e) {
             throw reader.corruptionError("invalid column type: " + e.getMessage());
         }

@@ -8,7 +8,6 @@ import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.type.Values;
 
 /**
  * The mapping from table rows to the entries of one index.
@@ -258,7 +257,7 @@ public final class IndexEntries {
                     column.expression() != null
                             ? column.expression()
                             : table.columns().get(column.ordinal()).name());
-            append(literals, i, Values.literal(codec().part(i).type(), values[i]));
+            append(literals, i, codec().part(i).type().literal(values[i]));
         }
         return "(" + names + ") = (" + literals + ")";
     }
@@ -275,7 +274,7 @@ public final class IndexEntries {
         StringBuilder literals = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
             append(names, i, table.columns().get(codec.column(i)).name());
-            append(literals, i, Values.literal(codec.part(i).type(), values[i]));
+            append(literals, i, codec.part(i).type().literal(values[i]));
         }
         return "(" + names + ") = (" + literals + ")";
     }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 
 /** Validation of option names and values. The {@code require} methods return a value's canonical text. */
@@ -69,19 +70,16 @@ final class OptionValues {
 
     /** Validates a non-negative day-time interval. A plain {@code 0} is also accepted. */
     static String requireDuration(String name, String text) {
-        if (text.equals("0")) {
-            return requireDuration(name, "0 00:00:00");
-        }
-        Object micros;
+        Interval interval;
         try {
-            micros = Casts.cast(text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);
+            interval = (Interval) SqlType.INTERVAL.parse(text, ZoneOffset.UTC);
         } catch (TarnException e) {
             throw invalidValue(name, text, e).withHint("Specify an interval, such as INTERVAL '1' HOUR.");
         }
-        if (micros instanceof Long length && length < 0) {
-            throw invalidValue(name, text, null).withDetail("The interval must not be negative.");
+        if (interval.months() != 0 || interval.toMicros() < 0) {
+            throw invalidValue(name, text, null).withDetail("The interval must not be negative or contain months.");
         }
-        return String.valueOf(Casts.cast(micros, SqlType.INTERVAL_DAY_TIME, SqlType.VARCHAR));
+        return interval.toString();
     }
 
     static String requireBoolean(String name, String text) {

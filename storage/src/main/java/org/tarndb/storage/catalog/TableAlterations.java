@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowSchemas;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The effects of ALTER TABLE on a table definition. Each method returns a new definition and does not touch rows.
@@ -74,7 +74,7 @@ public final class TableAlterations {
         }
         boolean inKey = table.primaryKey().contains(ordinal)
                 || table.entries().stream().anyMatch(index -> index.usesColumn(ordinal));
-        return RowSchemas.isReadableAs(before, type)
+        return Casts.isIdentity(before, type)
                 && (!inKey || KeyCodec.haveSameEncoding(before, type))
                 && table.entries().stream().allMatch(index -> entriesRemainValid(index, ordinal, before, type));
     }
@@ -84,8 +84,7 @@ public final class TableAlterations {
      * different result. Included values have no schema history, so their encoding must not change.
      */
     private static boolean entriesRemainValid(IndexEntries index, int ordinal, SqlType before, SqlType type) {
-        boolean sameEncoding = before.kind() == type.kind()
-                && (before.kind() == TypeKind.VARCHAR || before.kind() == TypeKind.VARBINARY);
+        boolean sameEncoding = before.baseType().width() == type.baseType().width();
         return !index.usesInExpression(ordinal)
                 && (sameEncoding || !index.index().shape().included().contains(ordinal));
     }
@@ -94,7 +93,7 @@ public final class TableAlterations {
     public static TableDef withChangedColumn(TableDef table, int ordinal, ColumnDef changed) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         ColumnDef before = columns.set(ordinal, changed);
-        if (!RowSchemas.isReadableAs(before.type(), changed.type())) {
+        if (!Casts.isIdentity(before.type(), changed.type())) {
             throw new IllegalArgumentException(before.type() + " cannot be read as " + changed.type());
         }
         RowSchemas schemas = before.type().equals(changed.type())

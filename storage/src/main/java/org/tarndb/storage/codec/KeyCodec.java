@@ -1,13 +1,7 @@
 package org.tarndb.storage.codec;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
@@ -31,22 +25,13 @@ public final class KeyCodec {
     private static int fixedLength(KeyPart[] parts) {
         int length = 0;
         for (KeyPart part : parts) {
-            int width = part.nullable() ? -1 : fixedWidth(part.type());
-            if (width < 0) {
+            int width = part.nullable() ? 0 : part.type().keyWidth();
+            if (width == 0) {
                 return -1;
             }
             length += width;
         }
         return length;
-    }
-
-    private static int fixedWidth(SqlType type) {
-        return switch (type.kind()) {
-            case BOOLEAN -> 1;
-            case TINYINT, SMALLINT, INTEGER, BIGINT, DATE -> integerWidth(type);
-            case UUID -> 16;
-            default -> -1;
-        };
     }
 
     /**
@@ -58,26 +43,9 @@ public final class KeyCodec {
         return new KeyCodec(parts, columns.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** Returns the encoded width of a type that is represented as a long: 1, 2, 4 or 8 bytes. */
-    static int integerWidth(SqlType type) {
-        return switch (type.kind()) {
-            case TINYINT -> 1;
-            case SMALLINT -> 2;
-            case INTEGER, DATE -> 4;
-            default -> 8;
-        };
-    }
-
-    /** Returns whether two types have the same key encoding. They must satisfy {@link RowSchemas#isReadableAs}. */
+    /** Returns whether two types have the same key encoding. They must satisfy {@link Casts#isIdentity}. */
     public static boolean haveSameEncoding(SqlType from, SqlType to) {
-        return from.equals(to)
-                || switch (from.kind()) {
-                    case DECIMAL ->
-                        from.precision() > RowFormat.MAX_LONG_DECIMAL_DIGITS
-                                == to.precision() > RowFormat.MAX_LONG_DECIMAL_DIGITS;
-                    case TINYINT, SMALLINT, INTEGER -> false;
-                    default -> true;
-                };
+        return from.baseType().keyWidth() == to.baseType().keyWidth();
     }
 
     public int parts() {
@@ -159,7 +127,7 @@ public final class KeyCodec {
         return offset;
     }
 
-    /** Decodes a key into values in internal form. TIMESTAMP WITH TIME ZONE values are returned in UTC. */
+    /** Decodes a key into values in internal form. See {@link SqlType#hasLosslessKey}. */
     public @Nullable Object[] decode(byte[] bytes) {
         @Nullable Object[] values = new @Nullable Object[parts.length];
         int offset = 0;
@@ -177,36 +145,17 @@ public final class KeyCodec {
         if (part.nullable() && bytes[offset++] != KeyWriter.NOT_NULL) {
             return offset;
         }
+        int width = part.type().keyWidth();
+        if (width > 0) {
+            return offset + width;
+        }
         int mask = part.descending() ? 0xFF : 0;
-        SqlType type = part.type();
-        switch (type.representation()) {
-            case BOOLEAN -> offset += 1;
-            case LONG -> offset += integerWidth(type);
-            case DOUBLE -> offset += 8;
-            case OBJECT -> {
-                switch (type.kind()) {
-                    case TIMESTAMP_WITH_TIME_ZONE -> offset += 8;
-                    case UUID -> offset += 16;
-                    case DECIMAL ->
-                        offset += type.precision() <= RowFormat.MAX_LONG_DECIMAL_DIGITS
-                                ? 8
-                                : 1 + magnitudeLength((bytes[offset] ^ mask) & 0xFF);
-                    default -> {
-                        while (true) {
-                            if (((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
-                                    && ((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.END) {
-                                break;
-                            }
-                        }
-                    }
-                }
+        while (true) {
+            if (((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
+                    && ((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.END) {
+                return offset;
             }
         }
-        return offset;
-    }
-
-    private static int magnitudeLength(int header) {
-        return header >= 0x80 ? header - 0x80 : 0x7F - header;
     }
 
     static @Nullable Object decode(KeyPart part, byte[] key, int from, int to) {
@@ -219,58 +168,7 @@ public final class KeyCodec {
             bytes[i] = (byte) (part.descending() ? ~key[start + i] : key[start + i]);
         }
         SqlType type = part.type();
-        return switch (type.representation()) {
-            case BOOLEAN -> bytes[0] != 0;
-            case LONG -> decodeInteger(bytes);
-            case DOUBLE -> {
-                long bits = ByteBuffer.wrap(bytes).getLong();
-                yield Double.longBitsToDouble(bits < 0 ? bits ^ Long.MIN_VALUE : ~bits);
-            }
-            case OBJECT -> decodeObject(type, bytes);
-        };
-    }
-
-    private static long decodeInteger(byte[] bytes) {
-        // The flipped sign bit makes the first byte unsigned; subtracting 0x80 restores the sign.
-        long value = (bytes[0] & 0xFF) - 0x80;
-        for (int i = 1; i < bytes.length; i++) {
-            value = value << 8 | bytes[i] & 0xFF;
-        }
-        return value;
-    }
-
-    private static Object decodeObject(SqlType type, byte[] bytes) {
-        switch (type.kind()) {
-            case TIMESTAMP_WITH_TIME_ZONE -> {
-                long micros = decodeInteger(bytes);
-                return Instant.ofEpochSecond(
-                                Math.floorDiv(micros, 1_000_000L), Math.floorMod(micros, 1_000_000L) * 1000)
-                        .atOffset(ZoneOffset.UTC);
-            }
-            case UUID -> {
-                ByteBuffer buffer = ByteBuffer.wrap(bytes);
-                return new UUID(buffer.getLong(), buffer.getLong());
-            }
-            case DECIMAL -> {
-                return decodeDecimal(type, bytes);
-            }
-            default -> {
-                byte[] plain = unescape(bytes);
-                return type.kind().isCharacter() ? Utf8.decode(plain, 0, plain.length) : plain;
-            }
-        }
-    }
-
-    private static BigDecimal decodeDecimal(SqlType type, byte[] bytes) {
-        if (type.precision() <= RowFormat.MAX_LONG_DECIMAL_DIGITS) {
-            return BigDecimal.valueOf(decodeInteger(bytes), type.scale());
-        }
-        boolean negative = (bytes[0] & 0xFF) < 0x80;
-        byte[] magnitude = new byte[bytes.length - 1];
-        for (int i = 0; i < magnitude.length; i++) {
-            magnitude[i] = (byte) (negative ? ~bytes[i + 1] : bytes[i + 1]);
-        }
-        return new BigDecimal(new BigInteger(negative ? -1 : 1, magnitude), type.scale());
+        return type.decodeKey(type.keyWidth() > 0 ? bytes : unescape(bytes));
     }
 
     private static byte[] unescape(byte[] bytes) {

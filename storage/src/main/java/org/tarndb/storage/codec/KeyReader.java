@@ -1,8 +1,6 @@
 package org.tarndb.storage.codec;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * A reader for individual parts of encoded keys. Callers address a part by its start offset and use {@link #next} to
@@ -16,14 +14,6 @@ public final class KeyReader {
         for (int i = 0; i < parts.length; i++) {
             parts[i] = codec.part(i);
         }
-    }
-
-    /**
-     * Returns whether the key encoding of the type is lossless. Keys normalize -0.0 to 0.0 and drop the offset of a
-     * TIMESTAMP WITH TIME ZONE.
-     */
-    public static boolean isLossless(SqlType type) {
-        return !type.kind().isApproximate() && type.kind() != TypeKind.TIMESTAMP_WITH_TIME_ZONE;
     }
 
     /** Returns the offset just after the part that begins at {@code start}. */
@@ -47,7 +37,7 @@ public final class KeyReader {
     public long getLong(int part, byte[] key, int start) {
         int from = valueStart(part, start);
         int mask = mask(part);
-        int width = KeyCodec.integerWidth(parts[part].type());
+        int width = parts[part].type().width();
         // Keys store the sign bit flipped. Subtracting 0x80 restores the sign.
         long value = ((key[from] ^ mask) & 0xFF) - 0x80;
         for (int i = 1; i < width; i++) {

@@ -1,15 +1,12 @@
 package org.tarndb.storage.codec;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.time.OffsetDateTime;
 import java.util.Arrays;
-import java.util.UUID;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A buffer for order-preserving key encoding. Each part is self-delimiting, so composite keys sort part by part when
@@ -17,12 +14,8 @@ import org.tarndb.storage.type.Values;
  *
  * <ul>
  *   <li>Nullable parts start with a marker: 0x01 for a value, 0x00 for NULLS FIRST, 0x02 for NULLS LAST.
- *   <li>Integers, dates and times are big-endian with the sign bit flipped.
- *   <li>Floating-point numbers use IEEE 754 bits, with all bits flipped if negative and only the sign bit otherwise.
- *       -0.0 is written as 0.0, and NaN sorts last.
- *   <li>A DECIMAL of up to 18 digits is its unscaled value as a BIGINT. Wider decimals are 0x80 + length and the
- *       magnitude, or 0x7F - length and the complemented magnitude if negative.
- *   <li>UTF-8 text and binary strings escape 0x00 as 0x00 0xFF and end with 0x00 0x01.
+ *   <li>{@link SqlType#encodeKey} defines the bytes of a value.
+ *   <li>Variable-width values escape 0x00 as 0x00 0xFF and end with 0x00 0x01.
  *   <li>Descending parts complement every byte except the NULL marker.
  * </ul>
  *
@@ -87,11 +80,10 @@ public final class KeyWriter {
             return;
         }
         int start = length;
-        switch (part.type().representation()) {
-            case BOOLEAN -> put((byte) ((Boolean) value ? 1 : 0));
-            case LONG -> putInteger(part.type(), (Long) value);
-            case DOUBLE -> putDouble((Double) value);
-            case OBJECT -> putObject(part.type(), value);
+        if (value instanceof Long number) {
+            putInteger(part.type(), number);
+        } else {
+            putEncoded(part.type(), value);
         }
         complementIfDescending(part, start);
     }
@@ -103,18 +95,13 @@ public final class KeyWriter {
         }
         int start = length;
         SqlType type = part.type();
-        switch (type.representation()) {
-            case BOOLEAN -> put((byte) (reader.getBoolean(row, column) ? 1 : 0));
-            case LONG -> putInteger(type, reader.getLong(row, column));
-            case DOUBLE -> putDouble(reader.getDouble(row, column));
-            case OBJECT -> {
-                if (reader instanceof RowFormat format
-                        && (type.kind().isCharacter() || type.kind().isBinary())) {
-                    putEscaped(row, format.variableStart(row, column), format.variableEnd(row, column));
-                } else {
-                    putObject(type, reader.getObject(row, column));
-                }
-            }
+        if (type.representation() == Representation.LONG) {
+            putInteger(type, reader.getLong(row, column));
+        } else if (reader instanceof RowFormat format
+                && (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR)) {
+            putEscaped(row, format.variableStart(row, column), format.variableEnd(row, column));
+        } else {
+            putEncoded(type, Objects.requireNonNull(reader.get(row, column)));
         }
         complementIfDescending(part, start);
     }
@@ -131,9 +118,9 @@ public final class KeyWriter {
         return isNull;
     }
 
+    /** Writes the same bytes as {@link SqlType#encodeKey} without allocating. */
     private void putInteger(SqlType type, long value) {
-        switch (KeyCodec.integerWidth(type)) {
-            case 1 -> put((byte) (value ^ 0x80));
+        switch (type.width()) {
             case 2 -> {
                 put((byte) (value >> 8 ^ 0x80));
                 put((byte) value);
@@ -143,47 +130,12 @@ public final class KeyWriter {
         }
     }
 
-    private void putDouble(double value) {
-        long bits = Double.doubleToLongBits(value == 0 ? 0.0 : value);
-        putLong(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
-    }
-
-    private void putObject(SqlType type, Object value) {
-        switch (type.kind()) {
-            case CHAR, VARCHAR -> {
-                byte[] bytes = Utf8.encode((String) value);
-                putEscaped(bytes, 0, bytes.length);
-            }
-            case BINARY, VARBINARY -> putEscaped((byte[]) value, 0, ((byte[]) value).length);
-            case DECIMAL -> putDecimal(type, (BigDecimal) value);
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                putLong(Values.toMicros(((OffsetDateTime) value).toInstant()) ^ Long.MIN_VALUE);
-            case UUID -> {
-                putLong(((UUID) value).getMostSignificantBits());
-                putLong(((UUID) value).getLeastSignificantBits());
-            }
-            default -> throw new IllegalArgumentException(type + " is not represented as an object");
-        }
-    }
-
-    private void putDecimal(SqlType type, BigDecimal value) {
-        BigInteger unscaled = value.setScale(type.scale()).unscaledValue();
-        if (type.precision() <= RowFormat.MAX_LONG_DECIMAL_DIGITS) {
-            putLong(unscaled.longValueExact() ^ Long.MIN_VALUE);
-            return;
-        }
-        boolean negative = unscaled.signum() < 0;
-        byte[] magnitude = unscaled.abs().toByteArray();
-        int skip = magnitude[0] == 0 ? 1 : 0;
-        int magnitudeLength = magnitude.length - skip;
-        if (magnitudeLength >= 0x7F) {
-            throw new TarnException(
-                    ErrorCode.NUMERIC_OUT_OF_RANGE, "numeric value " + value + " has too many digits for a key");
-        }
-        put((byte) (negative ? 0x7F - magnitudeLength : 0x80 + magnitudeLength));
-        ensureRemaining(magnitudeLength);
-        for (int i = skip; i < magnitude.length; i++) {
-            buffer[length++] = negative ? (byte) ~magnitude[i] : magnitude[i];
+    private void putEncoded(SqlType type, Object value) {
+        byte[] bytes = type.encodeKey(value);
+        if (type.keyWidth() > 0) {
+            putRaw(bytes);
+        } else {
+            putEscaped(bytes, 0, bytes.length);
         }
     }
 

@@ -2,21 +2,13 @@ package org.tarndb.storage.codec;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.ByteOrder;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /**
  * The byte format of rows with one particular list of column types. Any column can be read without decoding the others.
@@ -39,8 +31,6 @@ final class RowFormat implements RowReader {
     static final int WIDTH_OFFSET = 0;
     static final int SCHEMA_OFFSET = 1;
     static final int NULLS_OFFSET = 3;
-    /** The maximum precision of a DECIMAL that is stored as a 64-bit unscaled value. */
-    static final int MAX_LONG_DECIMAL_DIGITS = 18;
 
     private static final byte[] EMPTY = new byte[0];
 
@@ -48,16 +38,21 @@ final class RowFormat implements RowReader {
     /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
     private final int[] positions;
 
+    private final int[] widths;
     private final int variableColumns;
     private final int fixedEnd;
 
     RowFormat(List<SqlType> types) {
         this.types = types.toArray(new SqlType[0]);
         this.positions = new int[this.types.length];
+        this.widths = types.stream().mapToInt(SqlType::width).toArray();
         int offset = NULLS_OFFSET + (this.types.length + 7) / 8;
         int variable = 0;
         for (int i = 0; i < this.types.length; i++) {
-            int width = fixedWidth(this.types[i]);
+            if (this.types[i].isPseudoType()) {
+                throw new IllegalArgumentException("a column cannot have type " + this.types[i]);
+            }
+            int width = widths[i];
             if (width > 0) {
                 positions[i] = offset;
                 offset += width;
@@ -67,21 +62,6 @@ final class RowFormat implements RowReader {
         }
         this.fixedEnd = offset;
         this.variableColumns = variable;
-    }
-
-    /** Returns the width of a type in bytes, or 0 if it is variable. */
-    private static int fixedWidth(SqlType type) {
-        return switch (type.kind()) {
-            case BOOLEAN, TINYINT -> 1;
-            case SMALLINT -> 2;
-            case INTEGER, REAL, DATE -> 4;
-            case BIGINT, DOUBLE_PRECISION, TIME, TIMESTAMP, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> 8;
-            case DECIMAL -> type.precision() <= MAX_LONG_DECIMAL_DIGITS ? 8 : 0;
-            case TIMESTAMP_WITH_TIME_ZONE -> 12;
-            case UUID -> 16;
-            case CHAR, VARCHAR, BINARY, VARBINARY -> 0;
-            case NULL -> throw new IllegalArgumentException("a column cannot have type NULL");
-        };
     }
 
     int columns() {
@@ -100,10 +80,9 @@ final class RowFormat implements RowReader {
     @Override
     public long getLong(byte[] row, int column) {
         int offset = positions[column];
-        return switch (types[column].kind()) {
-            case TINYINT -> row[offset];
-            case SMALLINT -> (short) SHORT.get(row, offset);
-            case INTEGER, DATE -> (int) INT.get(row, offset);
+        return switch (widths[column]) {
+            case Short.BYTES -> (short) SHORT.get(row, offset);
+            case Integer.BYTES -> (int) INT.get(row, offset);
             default -> (long) LONG.get(row, offset);
         };
     }
@@ -138,33 +117,9 @@ final class RowFormat implements RowReader {
     @Override
     public Object getObject(byte[] row, int column) {
         int offset = positions[column];
-        SqlType type = types[column];
-        switch (type.kind()) {
-            case CHAR, VARCHAR -> {
-                int start = variableStart(row, column);
-                return Utf8.decode(row, start, variableEnd(row, column) - start);
-            }
-            case BINARY, VARBINARY -> {
-                return Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column));
-            }
-            case DECIMAL -> {
-                if (offset >= 0) {
-                    return BigDecimal.valueOf((long) LONG.get(row, offset), type.scale());
-                }
-                int start = variableStart(row, column);
-                return new BigDecimal(new BigInteger(row, start, variableEnd(row, column) - start), type.scale());
-            }
-            case TIMESTAMP_WITH_TIME_ZONE -> {
-                long micros = (long) LONG.get(row, offset);
-                Instant instant = Instant.ofEpochSecond(
-                        Math.floorDiv(micros, 1_000_000L), Math.floorMod(micros, 1_000_000L) * 1000);
-                return instant.atOffset(ZoneOffset.ofTotalSeconds((int) INT.get(row, offset + 8)));
-            }
-            case UUID -> {
-                return new UUID((long) LONG.get(row, offset), (long) LONG.get(row, offset + 8));
-            }
-            default -> throw new IllegalArgumentException(type + " is not represented as an object");
-        }
+        return offset >= 0
+                ? types[column].decode(row, offset, offset + widths[column])
+                : types[column].decode(row, variableStart(row, column), variableEnd(row, column));
     }
 
     /** Returns the start offset of a variable-width column. */
@@ -218,7 +173,8 @@ final class RowFormat implements RowReader {
         long variableBytes = 0;
         for (int i = 0; i < types.length; i++) {
             if (positions[i] < 0) {
-                byte[] bytes = variableBytes(types[i], values[i]);
+                Object value = values[i];
+                byte[] bytes = value == null ? EMPTY : types[i].encode(value);
                 variable[~positions[i]] = bytes;
                 variableBytes += bytes.length;
             }
@@ -237,7 +193,7 @@ final class RowFormat implements RowReader {
             if (value == null) {
                 row[NULLS_OFFSET + (i >> 3)] |= (byte) (1 << (i & 7));
             } else if (positions[i] >= 0) {
-                putFixed(row, positions[i], types[i], value);
+                putFixed(row, i, value);
             }
         }
         putVariable(row, fixedEnd, width, variable);
@@ -261,45 +217,16 @@ final class RowFormat implements RowReader {
         }
     }
 
-    private static byte[] variableBytes(SqlType type, @Nullable Object value) {
-        if (value == null) {
-            return EMPTY;
-        }
-        return switch (type.kind()) {
-            case CHAR, VARCHAR -> Utf8.encode((String) value);
-            case BINARY, VARBINARY -> (byte[]) value;
-            case DECIMAL ->
-                ((BigDecimal) value).setScale(type.scale()).unscaledValue().toByteArray();
-            default -> throw new IllegalArgumentException(type + " is a fixed-width type");
-        };
-    }
-
-    private static void putFixed(byte[] row, int offset, SqlType type, Object value) {
-        switch (type.kind()) {
-            case BOOLEAN -> row[offset] = (byte) ((Boolean) value ? 1 : 0);
-            case TINYINT -> row[offset] = (byte) (long) (Long) value;
-            case SMALLINT -> SHORT.set(row, offset, (short) (long) (Long) value);
-            case INTEGER, DATE -> INT.set(row, offset, (int) (long) (Long) value);
-            case REAL -> INT.set(row, offset, Float.floatToIntBits((float) (double) (Double) value));
-            case DOUBLE_PRECISION -> LONG.set(row, offset, Double.doubleToLongBits((Double) value));
-            case DECIMAL ->
-                LONG.set(
-                        row,
-                        offset,
-                        ((BigDecimal) value)
-                                .setScale(type.scale())
-                                .unscaledValue()
-                                .longValueExact());
-            case TIMESTAMP_WITH_TIME_ZONE -> {
-                OffsetDateTime time = (OffsetDateTime) value;
-                LONG.set(row, offset, Values.toMicros(time.toInstant()));
-                INT.set(row, offset + 8, time.getOffset().getTotalSeconds());
-            }
-            case UUID -> {
-                LONG.set(row, offset, ((UUID) value).getMostSignificantBits());
-                LONG.set(row, offset + 8, ((UUID) value).getLeastSignificantBits());
-            }
-            default -> LONG.set(row, offset, (long) (Long) value);
+    /** Writes a fixed-width value. The most common types bypass {@link SqlType#encode}, which allocates. */
+    private void putFixed(byte[] row, int column, Object value) {
+        int offset = positions[column];
+        int width = widths[column];
+        if (value instanceof Long number && width == Long.BYTES) {
+            LONG.set(row, offset, number.longValue());
+        } else if (value instanceof Long number && width == Integer.BYTES) {
+            INT.set(row, offset, number.intValue());
+        } else {
+            System.arraycopy(types[column].encode(value), 0, row, offset, width);
         }
     }
 }

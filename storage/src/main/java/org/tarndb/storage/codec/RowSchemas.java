@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -9,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout.OldSchemaReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The schema history of a table: the current row schema and the old schemas that stored rows may still use.
@@ -148,13 +149,17 @@ public final class RowSchemas {
         return next(lastColumnId + 1, changed);
     }
 
-    public RowSchemas withoutColumn(int ordinal) {
+    /** Returns a copy in which each type is replaced by an equal one, such as a newer version of an enum. */
+public RowSchemas withEqualTypes(UnaryOperator<SqlType> mapper) { List<Column> changed = columns.stream().map(column -> new Column(column.id(), mapper.apply(column.type()), column.missingValue())).toList();
+return new RowSchemas(schemaId, lastColumnId, changed, oldSchemas); }
+
+public RowSchemas withoutColumn(int ordinal) {
         List<Column> changed = new ArrayList<>(columns);
         changed.remove(ordinal);
         return next(lastColumnId, changed);
     }
 
-    /** Returns a copy with a column's type widened. The types must satisfy {@link #isReadableAs(SqlType, SqlType)}. */
+    /** Returns a copy with a column's type widened. The types must satisfy {@link Casts#isIdentity}. */
     public RowSchemas withType(int ordinal, SqlType type) {
         List<Column> changed = new ArrayList<>(columns);
         Column column = columns.get(ordinal);
@@ -173,7 +178,7 @@ public final class RowSchemas {
         int lastId = lastColumnId;
         for (int i = 0; i < types.size(); i++) {
             Column before = columns.get(i);
-            boolean same = isReadableAs(before.type(), types.get(i));
+            boolean same = Casts.isIdentity(before.type(), types.get(i));
             changed.add(new Column(same ? before.id() : ++lastId, types.get(i), null));
         }
         return new RowSchemas((schemaId + 1) % SCHEMA_IDS, lastId, changed, List.of());
@@ -213,35 +218,5 @@ public final class RowSchemas {
             id = (id + 1) % SCHEMA_IDS;
         } while (used.contains(id));
         return id;
-    }
-
-    /** Returns whether stored values of type {@code from} can be read as type {@code to} without a rewrite. */
-    public static boolean isReadableAs(SqlType from, SqlType to) {
-        if (from.equals(to)) {
-            return true;
-        }
-        return switch (from.kind()) {
-            case TINYINT, SMALLINT, INTEGER -> integerBytes(to) > integerBytes(from);
-            case DECIMAL ->
-                from.kind() == to.kind() && from.scale() == to.scale() && from.precision() <= to.precision();
-            case VARCHAR, VARBINARY, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
-                from.kind() == to.kind() && isAtLeast(to.precision(), from.precision());
-            case REAL -> to.kind() == TypeKind.DOUBLE_PRECISION;
-            default -> false;
-        };
-    }
-
-    private static int integerBytes(SqlType type) {
-        return switch (type.kind()) {
-            case TINYINT -> 1;
-            case SMALLINT -> 2;
-            case INTEGER -> 4;
-            case BIGINT -> 8;
-            default -> 0;
-        };
-    }
-
-    private static boolean isAtLeast(int length, int other) {
-        return length == SqlType.UNSPECIFIED || (other != SqlType.UNSPECIFIED && length >= other);
     }
 }

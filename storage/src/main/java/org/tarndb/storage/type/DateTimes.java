@@ -1,27 +1,47 @@
 package org.tarndb.storage.type;
 
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Conversions and range checks for dates and times. Years range from 1 to 9999 (ISO/IEC 9075-2, subclause 4.6.2). */
+/** Conversions and range checks for dates and times in internal form. Errors have the code DATETIME_OVERFLOW. */
 public final class DateTimes {
     public static final long MICROS_PER_SECOND = 1_000_000L;
-    public static final long MICROS_PER_DAY = 86_400L * MICROS_PER_SECOND;
-    public static final long NANOS_PER_DAY = 1000 * MICROS_PER_DAY;
+    public static final long MICROS_PER_MINUTE = 60 * MICROS_PER_SECOND;
+    public static final long MICROS_PER_HOUR = 60 * MICROS_PER_MINUTE;
+    public static final long MICROS_PER_DAY = 24 * MICROS_PER_HOUR;
 
-    private static final long MIN_DAY = LocalDate.of(1, 1, 1).toEpochDay();
-    private static final long MAX_DAY = LocalDate.of(9999, 12, 31).toEpochDay();
-    private static final long MIN_MICROS = MIN_DAY * MICROS_PER_DAY;
-    private static final long MAX_MICROS = (MAX_DAY + 1) * MICROS_PER_DAY - 1;
+    /** The timestamp {@code 'infinity'}. */
+    public static final long INFINITY = Long.MAX_VALUE;
+
+    public static final long NEGATIVE_INFINITY = Long.MIN_VALUE;
+    public static final long DATE_INFINITY = Integer.MAX_VALUE;
+    public static final long DATE_NEGATIVE_INFINITY = Integer.MIN_VALUE;
+
+    /** Julian day 0. */
+    static final long MIN_DAY = LocalDate.of(-4713, 11, 24).toEpochDay();
+
+    private static final long MAX_DAY = LocalDate.of(5_874_897, 12, 31).toEpochDay();
+    private static final long MAX_TIMESTAMP_DAY = LocalDate.of(294_246, 12, 31).toEpochDay();
+    private static final int NANOS_PER_MICRO = 1000;
 
     private DateTimes() {}
 
-    /** Throws DATETIME_OVERFLOW for a day outside the years 1 to 9999. */
+    public static boolean isFinite(long epochMicros) {
+        return epochMicros != INFINITY && epochMicros != NEGATIVE_INFINITY;
+    }
+
+    public static boolean isFiniteDate(long epochDay) {
+        return epochDay != DATE_INFINITY && epochDay != DATE_NEGATIVE_INFINITY;
+    }
+
+    /** Returns the argument if it is a valid, finite date. */
     public static long checkDay(long epochDay) {
         if (epochDay < MIN_DAY || epochDay > MAX_DAY) {
             throw outOfRange("date");
@@ -29,102 +49,120 @@ public final class DateTimes {
         return epochDay;
     }
 
-    /** Throws DATETIME_OVERFLOW for a time outside the years 1 to 9999. */
+    /** Returns the argument if it is a valid, finite timestamp. */
     public static long checkMicros(long epochMicros) {
-        if (epochMicros < MIN_MICROS || epochMicros > MAX_MICROS) {
-            throw outOfRange("timestamp");
-        }
+        checkTimestampDay(Math.floorDiv(epochMicros, MICROS_PER_DAY));
         return epochMicros;
     }
 
-    /** Truncates a TIME (nanoseconds) or TIMESTAMP (microseconds) to the precision of its type. */
-    public static long truncate(long value, SqlType type) {
-        int digits = type.kind() == TypeKind.TIME ? SqlType.MAX_TIME_PRECISION : SqlType.MAX_TIMESTAMP_PRECISION;
-        if (type.precision() == SqlType.UNSPECIFIED || type.precision() >= digits) {
-            return value;
+    private static long checkTimestampDay(long epochDay) {
+        if (epochDay < MIN_DAY || epochDay > MAX_TIMESTAMP_DAY) {
+            throw outOfRange("timestamp");
         }
+        return epochDay;
+    }
+
+    /** Returns the timestamp of a date's midnight, preserving infinities. */
+    public static long dateToTimestamp(long epochDay) {
+        if (!isFiniteDate(epochDay)) {
+            return epochDay < 0 ? NEGATIVE_INFINITY : INFINITY;
+        }
+        return checkTimestampDay(epochDay) * MICROS_PER_DAY;
+    }
+
+    /** Returns the date of a timestamp, preserving infinities. */
+    public static long timestampToDate(long epochMicros) {
+        if (!isFinite(epochMicros)) {
+            return epochMicros < 0 ? DATE_NEGATIVE_INFINITY : DATE_INFINITY;
+        }
+        return Math.floorDiv(epochMicros, MICROS_PER_DAY);
+    }
+
+    /** Converts a finite TIMESTAMP. */
+    public static LocalDateTime toLocalDateTime(long epochMicros) {
+        Instant instant = toInstant(epochMicros);
+        return LocalDateTime.ofEpochSecond(instant.getEpochSecond(), instant.getNano(), ZoneOffset.UTC);
+    }
+
+    /** Converts a finite TIMESTAMP WITH TIME ZONE. */
+    public static Instant toInstant(long epochMicros) {
+        if (!isFinite(epochMicros)) {
+            throw outOfRange("timestamp");
+        }
+        return Instant.EPOCH.plus(epochMicros, ChronoUnit.MICROS);
+    }
+
+    /** Converts to a TIMESTAMP, truncating nanoseconds. */
+    public static long toMicros(LocalDateTime timestamp) {
+        return toMicros(timestamp.toInstant(ZoneOffset.UTC));
+    }
+
+    /** Converts to a TIMESTAMP WITH TIME ZONE, truncating nanoseconds. */
+    public static long toMicros(Instant timestamp) {
+        checkTimestampDay(Math.floorDiv(timestamp.getEpochSecond(), MICROS_PER_DAY / MICROS_PER_SECOND));
+        return timestamp.getEpochSecond() * MICROS_PER_SECOND + timestamp.getNano() / NANOS_PER_MICRO;
+    }
+
+    /** Converts a TIMESTAMP WITH TIME ZONE to the TIMESTAMP in a time zone, preserving infinities. */
+    public static long toLocal(long epochMicros, ZoneId zone) {
+        if (!isFinite(epochMicros)) {
+            return epochMicros;
+        }
+        return epochMicros + zone.getRules().getOffset(toInstant(epochMicros)).getTotalSeconds() * MICROS_PER_SECOND;
+    }
+
+    /**
+     * Converts a TIMESTAMP in a time zone to a TIMESTAMP WITH TIME ZONE, preserving infinities. As in PostgreSQL, a
+     * skipped time has the offset before the transition, and a repeated time has the offset after it.
+     */
+    public static long fromLocal(long localMicros, ZoneId zone) {
+        if (!isFinite(localMicros)) {
+            return localMicros;
+        }
+        return toMicros(toLocalDateTime(localMicros)
+                .atZone(zone)
+                .withLaterOffsetAtOverlap()
+                .toInstant());
+    }
+
+    /**
+     * Looks up a time zone by region, abbreviation or POSIX specification, ignoring case. POSIX offsets, such as
+     * {@code UTC+3} or {@code +03:00}, count westward.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if the zone is unknown
+     */
+    public static ZoneId zone(String name) {
+        ZoneId zone = TimeZones.find(name);
+        if (zone == null) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "time zone " + Casts.quote(name) + " not recognized");
+        }
+        return zone;
+    }
+
+    /** Rounds microseconds half away from zero to a number of fractional second digits. */
+    static long round(long micros, int precision) {
         long unit = 1;
-        for (int i = type.precision(); i < digits; i++) {
+        for (int i = precision; i < SqlType.MAX_TIME_PRECISION; i++) {
             unit *= 10;
         }
-        return value - Math.floorMod(value, unit);
+        return Math.addExact(micros, Long.signum(micros) * (unit / 2)) / unit * unit;
     }
 
-    static long toDate(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return switch (from.kind()) {
-            case DATE -> (Long) value;
-            case TIMESTAMP -> Math.floorDiv((Long) value, MICROS_PER_DAY);
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                Casts.toLocal((OffsetDateTime) value, zone).toLocalDate().toEpochDay();
-            case CHAR, VARCHAR ->
-                checkDay(ParsedDateTime.parse((String) value, to).day());
-            default -> throw Casts.cannotCast(from, to);
-        };
+    /** Formats the magnitude of a duration as {@code hh:mm:ss}, followed by any fraction. */
+    static String formatTime(long micros) {
+        long seconds = Math.abs(micros / MICROS_PER_SECOND);
+        BigDecimal fraction = BigDecimal.valueOf(Math.abs(micros % MICROS_PER_SECOND), SqlType.MAX_TIME_PRECISION);
+        return pad(seconds / 3600, 2) + ":" + pad(seconds / 60 % 60, 2) + ":" + pad(seconds % 60, 2)
+                + fraction.stripTrailingZeros().toPlainString().substring(1);
     }
 
-    static long toTime(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return truncate(
-                switch (from.kind()) {
-                    case TIME -> (Long) value;
-                    case TIMESTAMP -> Math.floorMod((Long) value, MICROS_PER_DAY) * 1000;
-                    case TIMESTAMP_WITH_TIME_ZONE ->
-                        Casts.toLocal((OffsetDateTime) value, zone)
-                                .toLocalTime()
-                                .toNanoOfDay();
-                    case CHAR, VARCHAR ->
-                        ParsedDateTime.parse((String) value, to).time().toNanoOfDay();
-                    default -> throw Casts.cannotCast(from, to);
-                },
-                to);
+    static String pad(long number, int width) {
+        String digits = Long.toString(number);
+        return "0".repeat(Math.max(0, width - digits.length())) + digits;
     }
 
-    static long toTimestamp(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return truncate(
-                switch (from.kind()) {
-                    case TIMESTAMP -> (Long) value;
-                    case DATE -> (Long) value * MICROS_PER_DAY;
-                    case TIMESTAMP_WITH_TIME_ZONE -> micros(Casts.toLocal((OffsetDateTime) value, zone));
-                    case CHAR, VARCHAR ->
-                        micros(ParsedDateTime.parse((String) value, to).local());
-                    default -> throw Casts.cannotCast(from, to);
-                },
-                to);
-    }
-
-    static OffsetDateTime toTimestampWithZone(Object value, SqlType from, SqlType to, ZoneId zone) {
-        return switch (from.kind()) {
-            case TIMESTAMP_WITH_TIME_ZONE -> truncate((OffsetDateTime) value, to);
-            case DATE -> LocalDate.ofEpochDay((Long) value).atStartOfDay(zone).toOffsetDateTime();
-            case TIMESTAMP ->
-                truncate(Values.toLocalDateTime((Long) value).atZone(zone).toOffsetDateTime(), to);
-            case CHAR, VARCHAR -> {
-                ParsedDateTime text = ParsedDateTime.parse((String) value, to);
-                ZoneId explicitZone = text.zone();
-                micros(text.local());
-                yield truncate(
-                        text.local()
-                                .atZone(explicitZone == null ? zone : explicitZone)
-                                .toOffsetDateTime(),
-                        to);
-            }
-            default -> throw Casts.cannotCast(from, to);
-        };
-    }
-
-    /** Truncates a TIMESTAMP WITH TIME ZONE to the precision of its type. */
-    public static OffsetDateTime truncate(OffsetDateTime dateTime, SqlType type) {
-        long micros = dateTime.getNano() / 1000;
-        long nanos = truncate(micros, type) * 1000;
-        return nanos == dateTime.getNano() ? dateTime : dateTime.withNano((int) nanos);
-    }
-
-    private static long micros(LocalDateTime dateTime) {
-        checkDay(dateTime.toLocalDate().toEpochDay());
-        return dateTime.toEpochSecond(ZoneOffset.UTC) * MICROS_PER_SECOND + dateTime.getNano() / 1000;
-    }
-
-    private static TarnException outOfRange(String type) {
-        return new TarnException(ErrorCode.DATETIME_OVERFLOW, type + " out of range")
-                .withDetail("The year must be between 1 and 9999.");
+    static TarnException outOfRange(String type) {
+        return new TarnException(ErrorCode.DATETIME_OVERFLOW, type + " out of range");
     }
 }

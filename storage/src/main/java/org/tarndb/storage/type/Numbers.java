@@ -1,42 +1,47 @@
 package org.tarndb.storage.type;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/**
- * Conversions between numeric values, which are a Long, Double or BigDecimal. A decimal can have a huge exponent, so
- * its magnitude is checked before it is rescaled.
- */
+/** Range checks, rounding and parsing of numbers. Range errors have the code NUMERIC_OUT_OF_RANGE. */
 public final class Numbers {
-    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,9})?");
-    private static final int MAX_LONG_DIGITS = 19;
+    /** The maximum number of digits before the decimal point of a NUMERIC. */
+    public static final int MAX_INTEGER_DIGITS = 131_072;
+    /** The maximum number of digits after the decimal point of a NUMERIC. */
+    public static final int MAX_SCALE = 16_383;
+
+    private static final String DIGITS = "\\d++(?:_\\d++)*+";
+    private static final Pattern INTEGER = Pattern.compile("[+-]?" + DIGITS);
+    private static final Pattern DECIMAL =
+            Pattern.compile("[+-]?(?:D(?:\\.(?:D)?)?|\\.D)(?:[eE][+-]?D)?".replace("D", DIGITS));
+    private static final Pattern NON_DECIMAL =
+            Pattern.compile("(?i)([+-]?)0(?:x((?:_?[0-9a-f])++)|o((?:_?[0-7])++)|b((?:_?[01])++))");
 
     private Numbers() {}
 
     /** Returns the minimum value of an integer type. */
     public static long min(TypeKind kind) {
-        return switch (kind) {
-            case TINYINT -> Byte.MIN_VALUE;
-            case SMALLINT -> Short.MIN_VALUE;
-            case INTEGER -> Integer.MIN_VALUE;
-            default -> Long.MIN_VALUE;
-        };
+        return -max(kind) - 1;
     }
 
+    /** Returns the maximum value of an integer type. */
     public static long max(TypeKind kind) {
         return switch (kind) {
-            case TINYINT -> Byte.MAX_VALUE;
             case SMALLINT -> Short.MAX_VALUE;
             case INTEGER -> Integer.MAX_VALUE;
             default -> Long.MAX_VALUE;
         };
     }
 
-    /** Returns the value, or throws NUMERIC_OUT_OF_RANGE if it does not fit the integer type. */
+    /** Returns the value if it fits the integer type. */
     public static long checkRange(long value, SqlType type) {
         if (value < min(type.kind()) || value > max(type.kind())) {
             throw outOfRange(value, type);
@@ -44,112 +49,104 @@ public final class Numbers {
         return value;
     }
 
-    /** Rounds half away from zero to the type's scale; throws NUMERIC_OUT_OF_RANGE when its precision is exceeded. */
+    /**
+     * Rounds half away from zero to the scale of a NUMERIC type, and checks its precision. An unconstrained NUMERIC keeps
+     * any scale from 0 to {@link #MAX_SCALE}.
+     */
     public static BigDecimal round(BigDecimal value, SqlType type) {
-        if (value.scale() == type.scale() && value.precision() <= type.precision()) {
-            return value;
+        boolean constrained = type.precision() != SqlType.UNSPECIFIED;
+        int scale = constrained ? type.scale() : Math.max(0, Math.min(value.scale(), MAX_SCALE));
+        int precision = constrained ? type.precision() : MAX_INTEGER_DIGITS + scale;
+        // Check the magnitude first, because rescaling a value with a huge exponent takes very long.
+        long digits = (long) value.precision() - value.scale() + scale;
+        if (value.signum() == 0 || digits < 0) {
+            return BigDecimal.valueOf(0, scale);
         }
-        if (value.signum() == 0) {
-            return BigDecimal.ZERO.setScale(type.scale());
-        }
-        long integerDigits = (long) value.precision() - value.scale();
-        if (integerDigits > type.precision() - type.scale()) {
+        if (digits > precision) {
             throw outOfRange(value, type);
         }
-        if (integerDigits < -type.scale()) {
-            return BigDecimal.ZERO.setScale(type.scale());
-        }
-        BigDecimal rounded = value.setScale(type.scale(), RoundingMode.HALF_UP);
-        if (rounded.precision() > type.precision()) {
+        BigDecimal rounded = value.setScale(scale, RoundingMode.HALF_UP);
+        if (rounded.precision() > precision) {
             throw outOfRange(value, type);
         }
         return rounded;
     }
 
-    /** Rounds to single precision if the type is REAL. Throws NUMERIC_OUT_OF_RANGE on overflow. */
+    /** Rounds to single precision if the type is REAL, and rejects overflow and underflow. */
     public static double toApproximate(double value, SqlType type) {
         double narrowed = type.kind() == TypeKind.REAL ? (float) value : value;
-        if (Double.isInfinite(narrowed) && !Double.isInfinite(value)) {
+        if (narrowed != value && (Double.isInfinite(narrowed) || narrowed == 0)) {
             throw outOfRange(value, type);
         }
         return narrowed;
     }
 
-    /** Converts a floating-point value through its string form. Throws NUMERIC_OUT_OF_RANGE for NaN and infinities. */
+    /**
+     * Converts a floating-point value to a NUMERIC with the 6 or 15 digits that its type guarantees.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED for NaN and infinities
+     */
     public static BigDecimal toExact(double value, SqlType from) {
-        if (Double.isNaN(value) || Double.isInfinite(value)) {
-            throw outOfRange(value, SqlType.decimal(SqlType.DEFAULT_DECIMAL_PRECISION, 0));
+        if (!Double.isFinite(value)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, value + " is not supported for type numeric")
+                    .withHint("Use type double precision.");
         }
-        return from.kind() == TypeKind.REAL ? new BigDecimal(Float.toString((float) value)) : BigDecimal.valueOf(value);
+        return round(
+                new BigDecimal(value, new MathContext(significantDigits(from), RoundingMode.HALF_EVEN))
+                        .stripTrailingZeros(),
+                SqlType.NUMERIC);
     }
 
-    static long toInteger(Object number, SqlType from, SqlType to) {
-        if (number instanceof Long value) {
-            return checkRange(value, to);
-        }
-        if (number instanceof Double value && (Double.isNaN(value) || Double.isInfinite(value))) {
-            throw outOfRange(value, to);
-        }
-        BigDecimal value = number instanceof Double approximate ? toExact(approximate, from) : (BigDecimal) number;
-        long integerDigits = (long) value.precision() - value.scale();
-        if (integerDigits > MAX_LONG_DIGITS) {
-            if (value.signum() == 0) {
-                return 0;
-            }
-            throw outOfRange(value, to);
-        }
-        if (integerDigits < 0) {
-            return 0;
-        }
-        BigDecimal rounded = value.setScale(0, RoundingMode.HALF_UP);
-        if (rounded.compareTo(BigDecimal.valueOf(min(to.kind()))) < 0
-                || rounded.compareTo(BigDecimal.valueOf(max(to.kind()))) > 0) {
-            throw outOfRange(value, to);
-        }
-        return rounded.longValueExact();
+    static int significantDigits(SqlType type) {
+        return type.kind() == TypeKind.REAL ? 6 : 15;
     }
 
-    static BigDecimal toDecimal(Object number, SqlType from, SqlType to) {
-        if (number instanceof Long value) {
-            return round(BigDecimal.valueOf(value), to);
-        }
-        return round(number instanceof Double value ? toExact(value, from) : (BigDecimal) number, to);
+    /** Compares like {@link Double#compare}, except that -0.0 equals 0.0. */
+    public static int compareDoubles(double a, double b) {
+        return a == b ? 0 : Double.compare(a, b);
     }
 
-    static double toDouble(Object number, SqlType from, SqlType to) {
-        double value = ((Number) number).doubleValue();
-        if (number instanceof BigDecimal && Double.isInfinite(value)) {
-            throw outOfRange(number, to);
+    /** Parses a finite number in the syntax of a numeric type, without checking the type's range. */
+    static BigDecimal parse(String text, SqlType type) {
+        String number = text.trim();
+        if (number.length() > MAX_INTEGER_DIGITS + MAX_SCALE + "-.".length()) {
+            throw outOfRange(text, type);
         }
-        return from.equals(to) ? value : toApproximate(value, to);
+        if (type.kind().isApproximate() && number.contains("_")) {
+            throw type.invalidInput(text);
+        }
+        if (!(type.kind().isInteger() ? INTEGER : DECIMAL).matcher(number).matches()) {
+            return parseNonDecimal(text, type);
+        }
+        try {
+            return new BigDecimal(number.replace("_", ""));
+        } catch (NumberFormatException e) {
+            throw outOfRange(text, type);
+        }
     }
 
-    /** Parses a numeric literal, ignoring surrounding whitespace. Floating-point types also accept NaN and Infinity. */
-    static Object parse(String text, SqlType to) {
-        String number = text.strip();
-        if (to.kind().isApproximate()) {
-            switch (number.toLowerCase(Locale.ROOT)) {
-                case "nan" -> {
-                    return Double.NaN;
-                }
-                case "infinity", "+infinity", "inf", "+inf" -> {
-                    return Double.POSITIVE_INFINITY;
-                }
-                case "-infinity", "-inf" -> {
-                    return Double.NEGATIVE_INFINITY;
-                }
-                default -> {}
-            }
+    private static BigDecimal parseNonDecimal(String text, SqlType type) {
+        Matcher matcher = NON_DECIMAL.matcher(text.trim());
+        if (!matcher.matches()) {
+            throw type.invalidInput(text);
         }
-        if (!NUMBER.matcher(number).matches()) {
-            throw Casts.invalidInput(text, to);
-        }
-        return new BigDecimal(number);
+        int radix = matcher.group(2) != null ? 16 : matcher.group(3) != null ? 8 : 2;
+        return new BigDecimal(new BigInteger(matcher.replaceFirst("$1$2$3$4").replace("_", ""), radix));
+    }
+
+    /** Parses NaN or an infinity. Returns null for any other text. */
+    static @Nullable Double parseNonFinite(String text) {
+        return switch (text.trim().toLowerCase(Locale.ROOT)) {
+            case "nan" -> Double.NaN;
+            case "infinity", "+infinity", "inf", "+inf" -> Double.POSITIVE_INFINITY;
+            case "-infinity", "-inf" -> Double.NEGATIVE_INFINITY;
+            default -> null;
+        };
     }
 
     public static TarnException outOfRange(Object value, SqlType type) {
         return new TarnException(
                 ErrorCode.NUMERIC_OUT_OF_RANGE,
-                "value \"" + Casts.abbreviate(value.toString()) + "\" is out of range for type " + type);
+                "value " + Casts.quote(value.toString()) + " is out of range for type " + type);
     }
 }

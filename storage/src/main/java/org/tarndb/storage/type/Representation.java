@@ -5,6 +5,6 @@ public enum Representation {
     BOOLEAN,
     LONG,
     DOUBLE,
-    /** {@code BigDecimal}, {@code String}, {@code byte[]}, {@code UUID} or {@code OffsetDateTime}. */
+    /** The class that {@link TypeKind} documents. */
     OBJECT
 }

@@ -1,84 +1,353 @@
 package org.tarndb.storage.type;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
 /**
- * A SQL type with its parameters.
+ * A SQL type with its modifiers. One subclass for each family of types defines its text form, order, encodings and
+ * incoming casts.
  *
- * @param precision the digits of a DECIMAL, the code points of a character type, the bytes of a binary type, or the
- *     fractional second digits of a time type; {@link #UNSPECIFIED} if unlimited or not applicable
- * @param scale the fractional digits of a DECIMAL, or 0 for other types
+ * <p>Methods take and return non-null values in the internal form that {@link TypeKind} documents. Immutable.
  */
-public record SqlType(TypeKind kind, int precision, int scale) {
+public abstract class SqlType {
     public static final int UNSPECIFIED = -1;
-    public static final int MAX_DECIMAL_PRECISION = 100;
-    public static final int DEFAULT_DECIMAL_PRECISION = 38;
-    /** TIMESTAMP has microsecond resolution. */
-    public static final int MAX_TIMESTAMP_PRECISION = 6;
-    /** TIME has nanosecond resolution. */
-    public static final int MAX_TIME_PRECISION = 9;
+    public static final int MAX_DECIMAL_PRECISION = 1000;
+    /** Times, timestamps and intervals have microsecond resolution. */
+    public static final int MAX_TIME_PRECISION = 6;
 
     public static final int MAX_LENGTH = 1 << 30;
 
-    public static final SqlType BOOLEAN = new SqlType(TypeKind.BOOLEAN, UNSPECIFIED, 0);
-    public static final SqlType TINYINT = new SqlType(TypeKind.TINYINT, UNSPECIFIED, 0);
-    public static final SqlType SMALLINT = new SqlType(TypeKind.SMALLINT, UNSPECIFIED, 0);
-    public static final SqlType INTEGER = new SqlType(TypeKind.INTEGER, UNSPECIFIED, 0);
-    public static final SqlType BIGINT = new SqlType(TypeKind.BIGINT, UNSPECIFIED, 0);
-    public static final SqlType REAL = new SqlType(TypeKind.REAL, UNSPECIFIED, 0);
-    public static final SqlType DOUBLE = new SqlType(TypeKind.DOUBLE_PRECISION, UNSPECIFIED, 0);
-    public static final SqlType VARCHAR = new SqlType(TypeKind.VARCHAR, UNSPECIFIED, 0);
-    public static final SqlType VARBINARY = new SqlType(TypeKind.VARBINARY, UNSPECIFIED, 0);
-    public static final SqlType DATE = new SqlType(TypeKind.DATE, UNSPECIFIED, 0);
-    public static final SqlType TIME = new SqlType(TypeKind.TIME, 6, 0);
-    public static final SqlType TIMESTAMP = new SqlType(TypeKind.TIMESTAMP, 6, 0);
-    public static final SqlType TIMESTAMP_TZ = new SqlType(TypeKind.TIMESTAMP_WITH_TIME_ZONE, 6, 0);
-    public static final SqlType UUID = new SqlType(TypeKind.UUID, UNSPECIFIED, 0);
-    public static final SqlType INTERVAL_YEAR_MONTH = new SqlType(TypeKind.INTERVAL_YEAR_MONTH, UNSPECIFIED, 0);
-    public static final SqlType INTERVAL_DAY_TIME = new SqlType(TypeKind.INTERVAL_DAY_TIME, UNSPECIFIED, 0);
-    public static final SqlType NULL = new SqlType(TypeKind.NULL, UNSPECIFIED, 0);
+    public static final SqlType BOOLEAN = of(TypeKind.BOOLEAN);
+    public static final SqlType SMALLINT = of(TypeKind.SMALLINT);
+    public static final SqlType INTEGER = of(TypeKind.INTEGER);
+    public static final SqlType BIGINT = of(TypeKind.BIGINT);
+    public static final SqlType NUMERIC = of(TypeKind.DECIMAL);
+    public static final SqlType REAL = of(TypeKind.REAL);
+    public static final SqlType DOUBLE = of(TypeKind.DOUBLE_PRECISION);
+    public static final SqlType BPCHAR = of(TypeKind.CHAR);
+    public static final SqlType VARCHAR = of(TypeKind.VARCHAR);
+    public static final SqlType TEXT = of(TypeKind.TEXT);
+    public static final SqlType BYTEA = of(TypeKind.BYTEA);
+    public static final SqlType DATE = of(TypeKind.DATE);
+    public static final SqlType TIME = of(TypeKind.TIME);
+    public static final SqlType TIMESTAMP = of(TypeKind.TIMESTAMP);
+    public static final SqlType TIMESTAMP_TZ = of(TypeKind.TIMESTAMP_WITH_TIME_ZONE);
+    public static final SqlType INTERVAL = of(TypeKind.INTERVAL);
+    public static final SqlType UUID = of(TypeKind.UUID);
+    public static final SqlType JSON = of(TypeKind.JSON);
+    public static final SqlType JSONB = of(TypeKind.JSONB);
+    public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
 
-    public SqlType {
+    /** The approximate heap size of a small object. */
+    static final long OBJECT_BYTES = 24;
+
+    /** A field of a row type. */
+    public record Field(String name, SqlType type) {}
+
+    private final TypeKind kind;
+    private final int precision;
+    private final int scale;
+
+    SqlType(TypeKind kind) {
+        this(kind, UNSPECIFIED, 0);
+    }
+
+    SqlType(TypeKind kind, int precision, int scale) {
         if (precision < UNSPECIFIED || precision > MAX_LENGTH) {
             throw new IllegalArgumentException("invalid precision " + precision + " for type " + kind);
         }
-        if (kind == TypeKind.DECIMAL
-                && (precision < 1 || precision > MAX_DECIMAL_PRECISION || scale < 0 || scale > precision)) {
-            throw new IllegalArgumentException("invalid type DECIMAL(" + precision + ", " + scale + ")");
-        }
+        this.kind = kind;
+        this.precision = precision;
+        this.scale = scale;
+    }
+
+    /** Returns the scalar type without modifiers. */
+    public static SqlType of(TypeKind kind) {
+        return of(kind, UNSPECIFIED, 0);
+    }
+
+    /**
+     * Returns a built-in scalar type.
+     *
+     * @throws IllegalArgumentException if a modifier is out of range, or the kind is ENUM, ARRAY or ROW
+     */
+    public static SqlType of(TypeKind kind, int precision, int scale) {
+        return switch (kind) {
+            case BOOLEAN -> new BooleanType();
+            case SMALLINT, INTEGER, BIGINT -> new IntegerType(kind);
+            case DECIMAL -> new NumericType(precision, scale);
+            case REAL, DOUBLE_PRECISION -> new FloatType(kind);
+            case CHAR -> new CharType(precision);
+            case VARCHAR, TEXT, UNKNOWN -> new TextType(kind, precision);
+            case BYTEA -> new ByteaType(precision);
+            case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
+            case INTERVAL -> new IntervalType(precision, scale);
+            case UUID -> new UuidType();
+            case JSON -> new JsonType();
+            case JSONB -> new JsonbType();
+            case ENUM, ARRAY, ROW -> throw new IllegalArgumentException(kind + " is not a built-in scalar type");
+        };
     }
 
     public static SqlType decimal(int precision, int scale) {
-        return new SqlType(TypeKind.DECIMAL, precision, scale);
+        return of(TypeKind.DECIMAL, precision, scale);
     }
 
     /** Returns a VARCHAR type with a maximum length in code points. */
     public static SqlType varchar(int length) {
-        return new SqlType(TypeKind.VARCHAR, length, 0);
+        return of(TypeKind.VARCHAR, length, 0);
     }
 
     /** Returns a CHAR type with a length in code points. */
     public static SqlType character(int length) {
-        return new SqlType(TypeKind.CHAR, length, 0);
+        return of(TypeKind.CHAR, length, 0);
     }
 
-    /** Returns a VARBINARY type with a maximum length in bytes. */
+    /** Returns a BYTEA type with a maximum length in bytes. */
     public static SqlType varbinary(int length) {
-        return new SqlType(TypeKind.VARBINARY, length, 0);
+        return of(TypeKind.BYTEA, length, 0);
     }
 
-    public Representation representation() {
+    /**
+     * Returns a one-dimensional array type.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED if the element type is an array
+     */
+    public static SqlType array(SqlType element) {
+        return new ArrayType(element);
+    }
+
+    public static SqlType row(List<Field> fields) {
+        return new RowType(fields);
+    }
+
+    public static SqlType enumOf(EnumDef definition) {
+        return new EnumType(definition);
+    }
+
+    /** Returns the elements of an array value or the fields of a row value. */
+    @SuppressWarnings("unchecked")
+    public static List<@Nullable Object> elements(Object value) {
+        return (List<@Nullable Object>) value;
+    }
+
+    public final TypeKind kind() {
+        return kind;
+    }
+
+    /**
+     * Returns the digits of a NUMERIC, the length of a string type, or the fractional second digits of a time type.
+     * Returns {@link #UNSPECIFIED} if the type has no such modifier.
+     */
+    public final int precision() {
+        return precision;
+    }
+
+    /** Returns the fractional digits of a NUMERIC, the code for the fields of an INTERVAL, or else 0. */
+    public final int scale() {
+        return scale;
+    }
+
+    public final Representation representation() {
         return kind.representation();
     }
 
-    /** Returns the type in SQL syntax. */
+    /** Returns the element type of an array type. */
+    public SqlType element() {
+        throw new IllegalStateException(this + " is not an array type");
+    }
+
+    /** Returns the fields of a row type. */
+    public List<Field> fields() {
+        throw new IllegalStateException(this + " is not a row type");
+    }
+
+    /** Returns the definition of an enum type. */
+    public EnumDef enumDef() {
+        throw new IllegalStateException(this + " is not an enum type");
+    }
+
+    /** Returns the element type if this is an array type, and otherwise this type. */
+    public final SqlType baseType() {
+        return kind == TypeKind.ARRAY ? element() : this;
+    }
+
+    /** Returns whether the type exists only in expressions, so that a column or an index key cannot have it. */
+    public final boolean isPseudoType() {
+        return baseType().kind == TypeKind.ROW || baseType().kind == TypeKind.UNKNOWN;
+    }
+
+    /** Returns this type without length, precision or scale. */
+    public SqlType unconstrained() {
+        return precision == UNSPECIFIED && scale == 0 ? this : of(kind);
+    }
+
+    /** Returns PostgreSQL's one-word name for the type, such as {@code int4}, or {@code _int4} for its array. */
+    public String shortName() {
+        return kind.shortName();
+    }
+
+    // Text form
+
+    /**
+     * Converts text to a value and applies the type's modifiers, as an assignment does.
+     *
+     * @param zone the session time zone
+     * @throws TarnException a data exception (SQLSTATE class 22) if the text is not a value of this type
+     */
+    public final Object parse(String text, ZoneId zone) {
+        return constrain(input(text, zone), false);
+    }
+
+    /** Converts text to a value, ignoring the modifiers. */
+    abstract Object input(String text, ZoneId zone);
+
+    /** Returns PostgreSQL's text form of a value, which {@link #parse} accepts. */
+    public String format(Object value, ZoneId zone) {
+        return value.toString();
+    }
+
+    /** Returns whether the text form depends on the session time zone. */
+    public boolean dependsOnZone() {
+        return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+    }
+
+    /** Formats a value as an untyped SQL literal. */
+    public final String literal(@Nullable Object value) {
+        if (value == null) {
+            return "NULL";
+        }
+        if (value instanceof Boolean bool) {
+            return bool ? "TRUE" : "FALSE";
+        }
+        String text = format(value, ZoneOffset.UTC);
+        boolean isNumber = value instanceof Double number ? Double.isFinite(number) : kind.isNumeric();
+        return isNumber ? text : "'" + text.replace("'", "''") + "'";
+    }
+
+    // Casts
+
+    /** Returns whether {@link #convert} accepts the type. Casts from strings always exist and use {@link #input}. */
+    boolean canConvert(SqlType from) {
+        return from.kind == kind;
+    }
+
+    /** Converts a value of another type, ignoring this type's modifiers. */
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        return value;
+    }
+
+    /**
+     * Rounds, pads or rejects a value so that it satisfies the modifiers.
+     *
+     * @param truncate whether an overlong string is truncated instead of rejected
+     */
+    Object constrain(Object value, boolean truncate) {
+        return value;
+    }
+
+    /** Returns whether every value of the other type is, without any change, the same value of this type. */
+    boolean includes(SqlType other) {
+        return kind == other.kind && hasPrecisionOf(other);
+    }
+
+    final boolean hasPrecisionOf(SqlType other) {
+        return precision == UNSPECIFIED || (other.precision != UNSPECIFIED && other.precision <= precision);
+    }
+
+    // Order and size
+
+    /** Returns whether values can be compared, sorted, grouped and indexed. */
+    public boolean isComparable() {
+        return true;
+    }
+
+    /** Compares two values in {@code ORDER BY} order. */
+    public abstract int compare(Object a, Object b);
+
+    /** Returns an object whose {@code equals} and {@code hashCode} agree with {@link #compare}. */
+    public Object hashKey(Object value) {
+        return value;
+    }
+
+    /** Estimates the heap size of a value. */
+    public long heapBytes(Object value) {
+        return OBJECT_BYTES;
+    }
+
+    // Encodings
+
+    /** Returns the length of the row encoding in bytes, or 0 if it varies. */
+    public int width() {
+        return 0;
+    }
+
+    /** Returns the row encoding of a value. The caller must not modify the array. */
+    public abstract byte[] encode(Object value);
+
+    /** Decodes the row encoding that lies between {@code from}, inclusive, and {@code to}. */
+    public abstract Object decode(byte[] bytes, int from, int to);
+
+    /** Returns the length of the key encoding in bytes, or 0 if it varies. */
+    public int keyWidth() {
+        return width();
+    }
+
+    /** Returns bytes whose unsigned order agrees with {@link #compare}. The caller must not modify the array. */
+    public byte[] encodeKey(Object value) {
+        return encode(value);
+    }
+
+    /** Returns a value that compares equal to the one from which the key was encoded. */
+    public Object decodeKey(byte[] key) {
+        return decode(key, 0, key.length);
+    }
+
+    /** Returns whether a key restores its value exactly. It cannot if values such as 1.0 and 1.00 compare equal. */
+    public boolean hasLosslessKey() {
+        return true;
+    }
+
+    /** Returns whatever identifies the type in addition to its kind and modifiers. */
+    @Nullable
+    Object identity() {
+        return null;
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return this == other
+                || (other instanceof SqlType that
+                        && kind == that.kind
+                        && precision == that.precision
+                        && scale == that.scale
+                        && Objects.equals(identity(), that.identity()));
+    }
+
+    @Override
+    public final int hashCode() {
+        return ((kind.number() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
+    }
+
+    /** Returns the type in SQL syntax, as PostgreSQL prints it. */
     @Override
     public String toString() {
-        return switch (kind) {
-            case DECIMAL -> "DECIMAL(" + precision + ", " + scale + ")";
-            case CHAR, VARCHAR, BINARY, VARBINARY, TIME, TIMESTAMP ->
-                precision == UNSPECIFIED ? kind.sqlName() : kind.sqlName() + "(" + precision + ")";
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                precision == UNSPECIFIED ? kind.sqlName() : "TIMESTAMP(" + precision + ") WITH TIME ZONE";
-            default -> kind.sqlName();
-        };
+        return kind.sqlName() + precisionSuffix();
+    }
+
+    final String precisionSuffix() {
+        return precision == UNSPECIFIED ? "" : "(" + precision + ")";
+    }
+
+    final TarnException invalidInput(String text) {
+        boolean temporal = kind == TypeKind.DATE || kind.hasFractionalSeconds();
+        return new TarnException(
+                temporal ? ErrorCode.INVALID_DATETIME : ErrorCode.INVALID_TEXT_REPRESENTATION,
+                "invalid input syntax for type " + unconstrained() + ": " + Casts.quote(text));
     }
 }

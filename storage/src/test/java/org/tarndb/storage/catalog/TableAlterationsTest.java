@@ -104,10 +104,13 @@ class TableAlterationsTest {
             int ordinal = random.nextInt(columns.size());
             ColumnDef column = table.columns().get(ordinal);
             SqlType wider = switch (column.type().kind()) {
-                case TINYINT, SMALLINT -> SqlType.INTEGER;
+                case SMALLINT -> SqlType.INTEGER;
                 case INTEGER -> SqlType.BIGINT;
                 case REAL -> SqlType.DOUBLE;
-                case DECIMAL -> SqlType.decimal(100, column.type().scale());
+                case DECIMAL ->
+                    column.type().width() == 0
+                            ? SqlType.NUMERIC
+                            : SqlType.decimal(100, column.type().scale());
                 default -> column.type();
             };
             columns.get(ordinal).type = wider;

@@ -4,11 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /** Tests that encoded keys sort like their values for every type, direction and NULL ordering. */
 class KeyCodecTest {
@@ -49,7 +47,7 @@ class KeyCodecTest {
             int nullOrder = Boolean.compare(a != null, b != null);
             return part.nullsFirst() ? nullOrder : -nullOrder;
         }
-        int order = Values.compare(a, b);
+        int order = part.type().compare(a, b);
         return part.descending() ? -order : order;
     }
 
@@ -65,7 +63,7 @@ class KeyCodecTest {
                 assertEquals(
                         Integer.signum(compare(part, a, b)),
                         Integer.signum(Arrays.compareUnsigned(codec.encode(a), codec.encode(b))),
-                        () -> part + ": " + Values.print(type, a) + " and " + Values.print(type, b));
+                        () -> part + ": " + a + " and " + b);
             }
         }
     }
@@ -110,7 +108,10 @@ class KeyCodecTest {
             assertEquals(Arrays.asList(key).contains(null), codec.hasNull(padded), parts.toString());
             Object[] decoded = codec.decode(padded);
             for (int p = 0; p < key.length; p++) {
-                assertValueEquals(key[p], decoded[p], parts.get(p) + ": " + key[p]);
+                KeyPart part = parts.get(p);
+                assertEquals(0, compare(part, key[p], decoded[p]), part + ": " + key[p]);
+                assertTrue(
+                        !part.type().hasLosslessKey() || Objects.deepEquals(key[p], decoded[p]), part + ": " + key[p]);
             }
         }
     }
@@ -145,18 +146,5 @@ class KeyCodecTest {
         return parts.stream()
                 .map(part -> part.nullable() ? values.orNull(part.type()) : values.next(part.type()))
                 .toArray();
-    }
-
-    /** Asserts equality after key normalization, which converts timestamps to UTC and -0.0 to 0.0. */
-    private static void assertValueEquals(@Nullable Object expected, @Nullable Object actual, String context) {
-        if (expected instanceof byte[] bytes) {
-            assertArrayEquals(bytes, (byte[]) actual, context);
-        } else if (expected instanceof OffsetDateTime time) {
-            assertEquals(time.withOffsetSameInstant(ZoneOffset.UTC), actual, context);
-        } else if (expected instanceof Double number && number == 0) {
-            assertEquals(0.0, actual, context);
-        } else {
-            assertEquals(expected, actual, context);
-        }
     }
 }

@@ -2,12 +2,15 @@ package org.tarndb.storage.codec;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -15,7 +18,7 @@ import org.tarndb.storage.type.TypeKind;
 public final class RandomValues {
     public static final List<SqlType> TYPES = List.of(
             SqlType.BOOLEAN,
-            SqlType.TINYINT,
+            SqlType.NUMERIC,
             SqlType.SMALLINT,
             SqlType.INTEGER,
             SqlType.BIGINT,
@@ -27,15 +30,17 @@ public final class RandomValues {
             SqlType.decimal(100, 50),
             SqlType.character(5),
             SqlType.VARCHAR,
-            new SqlType(TypeKind.BINARY, 3, 0),
-            SqlType.VARBINARY,
+            SqlType.of(TypeKind.BYTEA, 3, 0),
+            SqlType.BYTEA,
             SqlType.DATE,
             SqlType.TIME,
             SqlType.TIMESTAMP,
             SqlType.TIMESTAMP_TZ,
             SqlType.UUID,
-            SqlType.INTERVAL_YEAR_MONTH,
-            SqlType.INTERVAL_DAY_TIME);
+            SqlType.INTERVAL,
+            SqlType.JSONB,
+            SqlType.array(SqlType.TEXT),
+            SqlType.array(SqlType.REAL));
 
     private static final int[] CODE_POINTS = {
         0, 1, 'a', 'b', 0x7F, 0x80, 0x7FF, 0xD7FF, 0xE000, 0xFFFF, 0x10000, 0x10FFFF
@@ -54,21 +59,24 @@ public final class RandomValues {
     public Object next(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> random.nextBoolean();
-            case TINYINT -> integer(8);
             case SMALLINT -> integer(16);
             case INTEGER, DATE -> integer(32);
-            case BIGINT, TIMESTAMP, INTERVAL_DAY_TIME, INTERVAL_YEAR_MONTH -> integer(64);
+            case BIGINT, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> integer(64);
             case TIME -> Math.floorMod(random.nextLong(), 86_400_000_000_000L);
             case REAL -> (double) (float) floating();
             case DOUBLE_PRECISION -> floating();
             case DECIMAL -> decimal(type);
-            case CHAR, VARCHAR -> text();
-            case BINARY, VARBINARY -> bytes();
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                Instant.ofEpochSecond(random.nextInt(), 1000L * random.nextInt(1_000_000))
-                        .atOffset(ZoneOffset.ofTotalSeconds(random.nextInt(2 * 18 * 3600) - 18 * 3600));
+            case CHAR -> type.parse(text(), ZoneOffset.UTC);
+            case VARCHAR, TEXT -> text();
+            case BYTEA -> bytes();
+            case INTERVAL -> new Interval(random.nextInt(-2, 2), 15 * random.nextInt(-4, 4), (Long) integer(64));
+            case JSONB -> json();
+            case ARRAY ->
+                Stream.generate(() -> orNull(type.element()))
+                        .limit(random.nextInt(4))
+                        .toList();
             case UUID -> new UUID((Long) integer(64), (Long) integer(64));
-            case NULL -> throw new IllegalArgumentException();
+            default -> throw new IllegalArgumentException();
         };
     }
 
@@ -101,7 +109,24 @@ public final class RandomValues {
                 : Double.longBitsToDouble(random.nextLong());
     }
 
+    private Json json() {
+        return switch (random.nextInt(6)) {
+            case 0 -> Json.NULL;
+            case 1 -> new Json.JsonBoolean(random.nextBoolean());
+            case 2 -> new Json.JsonNumber(decimal(SqlType.NUMERIC));
+            case 3 -> new Json.JsonString(text().replace('\0', '"'));
+            case 4 ->
+                new Json.JsonArray(
+                        Stream.generate(this::json).limit(random.nextInt(3)).toList());
+            default -> Json.JsonObject.of(Map.of("aa", json(), "b", json()));
+        };
+    }
+
     private BigDecimal decimal(SqlType type) {
+        if (type.equals(SqlType.NUMERIC)) {
+            BigDecimal value = decimal(SqlType.decimal(25, random.nextInt(4)));
+            return value.setScale(value.scale() + random.nextInt(3));
+        }
         BigInteger limit = BigInteger.TEN.pow(1 + random.nextInt(type.precision()));
         BigInteger magnitude = switch (random.nextInt(4)) {
             case 0 -> limit.subtract(BigInteger.ONE);

@@ -51,7 +51,7 @@ class RowLayoutTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 253, 254, 255, 256, 257, 65_533, 65_534, 65_535, 65_536, 65_537, 200_000})
     void roundTripsAtOffsetWidthBoundaries(int length) {
-        RowLayout layout = new RowLayout(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.VARBINARY, SqlType.VARCHAR));
+        RowLayout layout = new RowLayout(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.BYTEA, SqlType.VARCHAR));
         byte[] binary = new byte[length];
         new Random(length).nextBytes(binary);
         for (Object[] row : new Object[][] {
@@ -72,7 +72,7 @@ class RowLayoutTest {
         Random random = new Random(2);
         RandomValues values = new RandomValues(random);
         List<SqlType> types =
-                List.of(SqlType.INTEGER, SqlType.VARBINARY, SqlType.decimal(38, 2), SqlType.VARBINARY, SqlType.BOOLEAN);
+                List.of(SqlType.INTEGER, SqlType.BYTEA, SqlType.decimal(38, 2), SqlType.BYTEA, SqlType.BOOLEAN);
         RowLayout layout = new RowLayout(types);
         int rejected = 0;
         for (int i = 0; i < ROWS; i++) {

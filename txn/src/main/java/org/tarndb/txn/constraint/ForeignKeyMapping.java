@@ -126,7 +126,6 @@ final class ForeignKeyMapping {
             return true;
         }
         return switch (type.kind()) {
-            case TINYINT -> number == number.byteValue();
             case SMALLINT -> number == number.shortValue();
             case INTEGER -> number == number.intValue();
             default -> true;

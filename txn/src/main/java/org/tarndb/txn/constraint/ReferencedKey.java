@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.ForeignKeySpec;
@@ -123,19 +124,19 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                                     + to.columns().get(referenced).name() + "\" are of incompatible types: " + type
                                     + " and " + referencedType + ".")
                     .withHint("The types must match, except that a referencing integer may be narrower and "
-                            + "VARCHAR and VARBINARY lengths may differ.");
+                            + "string lengths may differ.");
         }
     }
 
-    /** Returns whether values of {@code type} can be encoded as keys of the referenced type without loss. */
+    /** Returns whether equal values of the two types have the same internal form and can share a key encoding. */
     private static boolean isCompatible(SqlType type, SqlType referenced) {
         TypeKind kind = type.kind();
         if (kind.isInteger() && referenced.kind().isInteger()) {
             return kind.compareTo(referenced.kind()) <= 0;
         }
-        return kind == TypeKind.VARCHAR || kind == TypeKind.VARBINARY
-                ? kind == referenced.kind()
-                : type.equals(referenced);
+        return type.baseType().kind() == TypeKind.DECIMAL
+                ? type.equals(referenced)
+                : Casts.isIdentity(type, referenced.unconstrained());
     }
 
     private static TarnException invalid(ForeignKeySpec spec, String detail) {

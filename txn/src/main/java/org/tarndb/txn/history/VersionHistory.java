@@ -3,6 +3,7 @@ package org.tarndb.txn.history;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.memory.Evictable;
@@ -343,8 +344,7 @@ public final class VersionHistory implements Evictable {
     /** Returns the RETENTION database property in microseconds, or 0 if it is not set. */
     public static long retentionMicros(Catalog catalog) {
         String text = catalog.property(DatabaseProperty.RETENTION);
-        Object micros = text == null ? null : Casts.cast(text, SqlType.VARCHAR, SqlType.INTERVAL_DAY_TIME);
-        return micros == null ? 0 : (Long) micros;
+        return text == null ? 0 : ((Interval) SqlType.INTERVAL.parse(text, ZoneOffset.UTC)).toMicros();
     }
 
     /** A confirmed version with its timestamp. The mutable fields are guarded by the history's monitor. */

@@ -13,7 +13,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
@@ -92,7 +91,7 @@ final class TableRewriter {
             } catch (TarnException e) {
                 throw e.wrap(
                         e.code(),
-                        "cannot convert " + Values.literal(from, value) + " in row " + table.describeKey(key) + " to "
+                        "cannot convert " + from.literal(value) + " in row " + table.describeKey(key) + " to "
                                 + to.type() + ": " + e.primaryMessage());
             }
             return values;

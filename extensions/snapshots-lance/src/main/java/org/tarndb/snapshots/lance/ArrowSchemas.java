@@ -41,7 +41,7 @@ final class ArrowSchemas {
             case FLOAT -> new ArrowType.FloatingPoint(FloatingPointPrecision.SINGLE);
             case DOUBLE -> new ArrowType.FloatingPoint(FloatingPointPrecision.DOUBLE);
             case DECIMAL -> decimal(column.sqlType());
-            case STRING, DECIMAL_TEXT -> new ArrowType.Utf8();
+            case STRING, FORMATTED -> new ArrowType.Utf8();
             case BINARY -> new ArrowType.Binary();
             case DATE -> new ArrowType.Date(DateUnit.DAY);
             case TIME -> new ArrowType.Time(TimeUnit.MICROSECOND, Long.SIZE);

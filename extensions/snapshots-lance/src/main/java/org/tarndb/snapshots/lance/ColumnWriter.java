@@ -3,8 +3,6 @@ package org.tarndb.snapshots.lance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
-import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.apache.arrow.vector.BaseVariableWidthVector;
 import org.apache.arrow.vector.BigIntVector;
@@ -19,13 +17,11 @@ import org.apache.arrow.vector.IntVector;
 import org.apache.arrow.vector.TimeMicroVector;
 import org.apache.arrow.vector.TimeStampVector;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.SqlType;
 
 /** Writes the non-null values of one column to an Arrow vector. Values are never rounded. */
 @FunctionalInterface
 interface ColumnWriter {
-    int NANOS_PER_MICRO = 1000;
 
     void write(int row, Object value);
 
@@ -39,15 +35,13 @@ interface ColumnWriter {
             case DOUBLE -> (row, value) -> ((Float8Vector) vector).setSafe(row, (double) (Double) value);
             case DECIMAL -> (row, value) -> ((DecimalVector) vector).setSafe(row, atScale(value, column));
             case STRING -> (row, value) -> bytes(vector, row, ((String) value).getBytes(UTF_8));
-            case DECIMAL_TEXT ->
-                (row, value) ->
-                        bytes(vector, row, ((BigDecimal) value).toPlainString().getBytes(UTF_8));
+            case FORMATTED ->
+                (row, value) -> bytes(vector, row, column.format(value).getBytes(UTF_8));
             case BINARY -> (row, value) -> bytes(vector, row, (byte[]) value);
             case DATE -> (row, value) -> ((DateDayVector) vector).setSafe(row, Math.toIntExact((Long) value));
-            case TIME -> (row, value) -> ((TimeMicroVector) vector).setSafe(row, micros((Long) value, column));
-            case TIMESTAMP -> (row, value) -> ((TimeStampVector) vector).setSafe(row, (long) (Long) value);
-            case INSTANT -> (row, value) -> ((TimeStampVector) vector).setSafe(row, micros((OffsetDateTime) value));
-            case UUID -> (row, value) -> ((FixedSizeBinaryVector) vector).setSafe(row, bytes((UUID) value));
+            case TIME -> (row, value) -> ((TimeMicroVector) vector).setSafe(row, (long) (Long) value);
+            case TIMESTAMP, INSTANT -> (row, value) -> ((TimeStampVector) vector).setSafe(row, (long) (Long) value);
+            case UUID -> (row, value) -> ((FixedSizeBinaryVector) vector).setSafe(row, SqlType.UUID.encode(value));
         };
     }
 
@@ -57,24 +51,5 @@ interface ColumnWriter {
 
     private static BigDecimal atScale(Object value, FileColumn column) {
         return ((BigDecimal) value).setScale(column.sqlType().scale());
-    }
-
-    private static long micros(long nanos, FileColumn column) {
-        if (nanos % NANOS_PER_MICRO != 0) {
-            throw TarnException.internal("column " + column.name() + " of type " + column.sqlType()
-                    + " has a sub-microsecond time value: " + nanos + " ns");
-        }
-        return nanos / NANOS_PER_MICRO;
-    }
-
-    private static long micros(OffsetDateTime timestamp) {
-        return Values.toMicros(timestamp.toInstant());
-    }
-
-    private static byte[] bytes(UUID value) {
-        return ByteBuffer.allocate(ArrowSchemas.UUID_BYTES)
-                .putLong(value.getMostSignificantBits())
-                .putLong(value.getLeastSignificantBits())
-                .array();
     }
 }

@@ -1,15 +1,12 @@
 package org.tarndb.snapshots.lance;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.apache.arrow.memory.BufferAllocator;
-import org.apache.arrow.vector.BigIntVector;
 import org.apache.arrow.vector.DateDayVector;
 import org.apache.arrow.vector.FieldVector;
 import org.apache.arrow.vector.TimeMicroVector;
@@ -17,12 +14,11 @@ import org.apache.arrow.vector.TimeStampVector;
 import org.apache.arrow.vector.ipc.ArrowReader;
 import org.jspecify.annotations.Nullable;
 import org.lance.Dataset;
+import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** Reads a dataset with the Lance library and converts its values back to SQL values. */
 final class DatasetRows {
@@ -54,27 +50,22 @@ final class DatasetRows {
         for (ColumnDef column : table.columns()) {
             FieldVector vector = vectors.get(next++);
             values.add(vector.isNull(row) ? null : value(vector, row, column.type()));
-            if (column.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
-                Object offset = vectors.get(next++).getObject(row);
-                values.add(offset == null ? null : (long) (Integer) offset);
-            }
         }
         return values.toArray(new @Nullable Object[0]);
     }
 
     private static Object value(FieldVector vector, int row, SqlType type) {
+        if (FileType.of(type) == FileType.FORMATTED) {
+            return type.parse(String.valueOf(vector.getObject(row)), ZoneOffset.UTC);
+        }
         return switch (type.kind()) {
-            case TINYINT, SMALLINT, INTEGER -> (long) (Integer) vector.getObject(row);
-            case DECIMAL ->
-                type.precision() > 38 ? new BigDecimal(String.valueOf(vector.getObject(row))) : vector.getObject(row);
+            case SMALLINT, INTEGER -> (long) (Integer) vector.getObject(row);
+
             case REAL -> (double) (Float) vector.getObject(row);
-            case CHAR, VARCHAR -> String.valueOf(vector.getObject(row));
+            case CHAR, VARCHAR, TEXT -> String.valueOf(vector.getObject(row));
             case DATE -> (long) ((DateDayVector) vector).get(row);
-            case TIME ->
-                vector instanceof TimeMicroVector micros ? micros.get(row) * 1000 : ((BigIntVector) vector).get(row);
-            case TIMESTAMP -> ((TimeStampVector) vector).get(row);
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                Values.toLocalDateTime(((TimeStampVector) vector).get(row)).atOffset(ZoneOffset.UTC);
+            case TIME -> ((TimeMicroVector) vector).get(row);
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> ((TimeStampVector) vector).get(row);
             case UUID -> {
                 ByteBuffer bytes = ByteBuffer.wrap((byte[]) vector.getObject(row));
                 yield new UUID(bytes.getLong(), bytes.getLong());
@@ -85,21 +76,6 @@ final class DatasetRows {
 
     /** Formats the rows of the source table in the same way. */
     static List<String> expected(List<@Nullable Object[]> rows, TableDef table) {
-        return rows.stream().map(row -> Rows.text(expected(row, table))).toList();
-    }
-
-    private static @Nullable Object[] expected(@Nullable Object[] row, TableDef table) {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (int i = 0; i < row.length; i++) {
-            if (table.columns().get(i).type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
-                OffsetDateTime timestamp = (OffsetDateTime) row[i];
-                values.add(timestamp == null ? null : timestamp.withOffsetSameInstant(ZoneOffset.UTC));
-                values.add(
-                        timestamp == null ? null : (long) timestamp.getOffset().getTotalSeconds());
-            } else {
-                values.add(row[i]);
-            }
-        }
-        return values.toArray(new @Nullable Object[0]);
+        return rows.stream().map(Rows::text).toList();
     }
 }

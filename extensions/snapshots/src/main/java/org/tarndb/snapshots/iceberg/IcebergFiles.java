@@ -2,8 +2,6 @@ package org.tarndb.snapshots.iceberg;
 
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.iceberg.DataFile;
@@ -23,17 +21,15 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.parquet.FileSummary;
 import org.tarndb.snapshots.parquet.FileSummary.ColumnSummary;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.storage.type.Values;
 
 /**
  * Conversion of written files to Iceberg manifest entries, including the statistics used for pruning.
  *
  * <p>Long lower bounds are truncated, and long upper bounds are truncated and incremented. UUIDs have no bounds because
- * the Iceberg library does not order them bytewise. Decimals stored as text have none either.
+ * the Iceberg library does not order them bytewise. Values stored as text have none either.
  */
 public final class IcebergFiles {
     private static final int BOUND_LENGTH = 16;
-    private static final int NANOS_PER_MICRO = 1000;
 
     private IcebergFiles() {}
 
@@ -110,7 +106,7 @@ public final class IcebergFiles {
                 ByteBuffer bytes = ByteBuffer.wrap((byte[]) value);
                 yield upper ? BinaryUtil.truncateBinaryMax(bytes, length) : BinaryUtil.truncateBinaryMin(bytes, length);
             }
-            case DECIMAL_TEXT, UUID -> null;
+            case FORMATTED, UUID -> null;
         };
     }
 
@@ -126,17 +122,15 @@ public final class IcebergFiles {
      */
     public static @Nullable Object bound(FileColumn column, @Nullable Map<Integer, ByteBuffer> bounds) {
         ByteBuffer bytes = bounds == null ? null : bounds.get(column.fieldId());
-        if (bytes == null) {
+        if (bytes == null || column.isPadded()) {
             return null;
         }
         Type type = IcebergSchemas.type(column);
         Object value = Conversions.fromByteBuffer(type, bytes);
         return switch (column.fileType()) {
             case INTEGER, DATE -> (long) (Integer) value;
-            case BIGINT, TIMESTAMP, BOOLEAN -> value;
+            case BIGINT, TIME, TIMESTAMP, INSTANT, BOOLEAN -> value;
             case DECIMAL -> ((BigDecimal) value).setScale(column.sqlType().scale());
-            case TIME -> (Long) value * NANOS_PER_MICRO;
-            case INSTANT -> Values.toLocalDateTime((Long) value).atOffset(ZoneOffset.UTC);
             case STRING -> value.toString();
             default -> null;
         };
@@ -148,14 +142,12 @@ public final class IcebergFiles {
             return null;
         }
         return switch (column.fileType()) {
-            case BOOLEAN, BIGINT, TIMESTAMP, DOUBLE, STRING, UUID -> value;
+            case BOOLEAN, BIGINT, TIME, TIMESTAMP, INSTANT, DOUBLE, STRING, UUID -> value;
             case INTEGER, DATE -> Math.toIntExact((Long) value);
             case FLOAT -> (float) (double) (Double) value;
             case DECIMAL -> ((BigDecimal) value).setScale(column.sqlType().scale());
-            case DECIMAL_TEXT -> ((BigDecimal) value).toPlainString();
+            case FORMATTED -> column.format(value);
             case BINARY -> ByteBuffer.wrap((byte[]) value);
-            case TIME -> (Long) value / NANOS_PER_MICRO;
-            case INSTANT -> Values.toMicros(((OffsetDateTime) value).toInstant());
         };
     }
 }

@@ -3,7 +3,6 @@ package org.tarndb.snapshots.iceberg;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
 import java.util.List;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.expressions.Expression;
@@ -15,7 +14,8 @@ import org.tarndb.snapshots.schema.ColumnPredicate.IsNull;
 import org.tarndb.snapshots.schema.ColumnPredicate.Range;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * Conversion of column predicates to Iceberg expressions for file pruning.
@@ -24,7 +24,6 @@ import org.tarndb.storage.type.Values;
  * without an upper bound matches NaN, which SQL orders above all numbers.
  */
 public final class IcebergPredicates {
-    private static final int NANOS_PER_MICRO = 1000;
 
     private IcebergPredicates() {}
 
@@ -82,6 +81,9 @@ public final class IcebergPredicates {
         if (low == null || !low.equals(range.high()) || column.fileType().isFloating()) {
             return null;
         }
+        if (column.isPadded() && column.sqlType().precision() != SqlType.UNSPECIFIED) {
+            return Casts.cast(low, SqlType.TEXT, column.sqlType());
+        }
         if (column.fileType() == FileType.UUID) {
             return low;
         }
@@ -91,7 +93,7 @@ public final class IcebergPredicates {
 
     /** Converts a bound to an Iceberg literal, or returns null if it cannot be used for pruning. */
     private static @Nullable Object literal(@Nullable Object value, FileColumn column, boolean upper) {
-        if (value == null || (value instanceof Double number && number.isNaN())) {
+        if (value == null || column.isPadded() || (value instanceof Double number && number.isNaN())) {
             return null;
         }
         return switch (column.fileType()) {
@@ -100,13 +102,11 @@ public final class IcebergPredicates {
                 ((BigDecimal) value)
                         .setScale(column.sqlType().scale(), upper ? RoundingMode.CEILING : RoundingMode.FLOOR);
             case INTEGER, DATE -> fitsInt((Long) value) ? (Object) (int) (long) (Long) value : null;
-            case BIGINT, TIMESTAMP -> value;
+            case BIGINT, TIME, TIMESTAMP, INSTANT -> value;
             case FLOAT -> null;
             case DOUBLE -> (Double) value != 0 ? value : (Object) (upper ? 0.0 : -0.0);
             case BINARY -> ByteBuffer.wrap((byte[]) value);
-            case TIME -> (Long) value / NANOS_PER_MICRO;
-            case INSTANT -> Values.toMicros(((OffsetDateTime) value).toInstant());
-            case DECIMAL_TEXT, UUID -> null;
+            case FORMATTED, UUID -> null;
         };
     }
 

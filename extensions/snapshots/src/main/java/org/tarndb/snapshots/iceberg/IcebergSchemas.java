@@ -5,8 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -17,15 +15,12 @@ import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** Conversion between file schemas and Iceberg schemas. Each field's comment stores the exact SQL type. */
 public final class IcebergSchemas {
-    private static final Pattern SQL_TYPE =
-            Pattern.compile("([A-Z ]+?)(?:\\(([0-9]{1,10})(?:, ([0-9]{1,10}))?\\))?( WITH TIME ZONE)?");
 
-    private static final String OFFSET_DOC = "seconds east of UTC, of the TIMESTAMP WITH TIME ZONE before it";
     private static final String ROW_ID_DOC = "row id: the table has no primary key";
 
     private IcebergSchemas() {}
@@ -54,7 +49,7 @@ public final class IcebergSchemas {
     private static String comment(FileColumn column) {
         return switch (column.role()) {
             case VALUE -> column.sqlType().toString();
-            case OFFSET -> OFFSET_DOC;
+
             case ROW_ID -> ROW_ID_DOC;
         };
     }
@@ -70,7 +65,7 @@ public final class IcebergSchemas {
             case DECIMAL ->
                 Types.DecimalType.of(
                         column.sqlType().precision(), column.sqlType().scale());
-            case STRING, DECIMAL_TEXT -> Types.StringType.get();
+            case STRING, FORMATTED -> Types.StringType.get();
             case BINARY -> Types.BinaryType.get();
             case DATE -> Types.DateType.get();
             case TIME -> Types.TimeType.get();
@@ -91,7 +86,7 @@ public final class IcebergSchemas {
 
     private static FileColumn column(NestedField field) {
         String comment = field.doc() == null ? "" : field.doc();
-        Role role = comment.equals(OFFSET_DOC) ? Role.OFFSET : comment.equals(ROW_ID_DOC) ? Role.ROW_ID : Role.VALUE;
+        Role role = comment.equals(ROW_ID_DOC) ? Role.ROW_ID : Role.VALUE;
         SqlType plain = plainType(field);
         SqlType type = parseSqlType(comment).orElse(plain);
         FileColumn column =
@@ -113,8 +108,8 @@ public final class IcebergSchemas {
                 Types.DecimalType decimal = (Types.DecimalType) field.type();
                 yield SqlType.decimal(decimal.precision(), decimal.scale());
             }
-            case STRING -> SqlType.VARCHAR;
-            case BINARY -> SqlType.VARBINARY;
+            case STRING -> SqlType.TEXT;
+            case BINARY -> SqlType.BYTEA;
             case DATE -> SqlType.DATE;
             case TIME -> SqlType.TIME;
             case TIMESTAMP ->
@@ -128,28 +123,11 @@ public final class IcebergSchemas {
         };
     }
 
-    /** Parses the output of {@link SqlType#toString}. Returns empty for any other text. */
+    /** Parses a field comment. Returns empty unless it names a built-in type. */
     private static Optional<SqlType> parseSqlType(String text) {
-        Matcher matcher = SQL_TYPE.matcher(text);
-        if (!matcher.matches()) {
-            return Optional.empty();
-        }
-        String name = matcher.group(4) == null ? matcher.group(1) : matcher.group(1) + matcher.group(4);
-        for (TypeKind kind : TypeKind.values()) {
-            if (kind != TypeKind.NULL && kind.sqlName().equals(name)) {
-                return sqlType(kind, matcher.group(2), matcher.group(3));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static Optional<SqlType> sqlType(TypeKind kind, String precision, String scale) {
         try {
-            return Optional.of(new SqlType(
-                    kind,
-                    precision == null ? SqlType.UNSPECIFIED : Integer.parseInt(precision),
-                    scale == null ? 0 : Integer.parseInt(scale)));
-        } catch (IllegalArgumentException e) {
+            return Optional.ofNullable(BuiltinTypes.parse(text));
+        } catch (TarnException e) {
             return Optional.empty();
         }
     }

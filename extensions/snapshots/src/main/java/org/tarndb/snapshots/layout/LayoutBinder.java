@@ -40,7 +40,7 @@ final class LayoutBinder {
 
     private PartitionColumn partition(PartitionTerm term) {
         FileColumn column = find(term.column(), LayoutOptions.PARTITION_BY);
-        if (lacksNativeType(column)) {
+        if (column.fileType() == FileType.FORMATTED) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             describe(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
@@ -56,24 +56,16 @@ final class LayoutBinder {
         return new PartitionColumn(column, term.transform());
     }
 
-    private static boolean lacksNativeType(FileColumn column) {
-        return switch (column.sqlType().kind()) {
-            case INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> true;
-            case TIME -> column.fileType() == FileType.BIGINT;
-            default -> column.fileType() == FileType.DECIMAL_TEXT;
-        };
-    }
-
     List<SortColumn> sorts(List<SortTerm> terms) {
         List<SortColumn> columns = new ArrayList<>();
         for (SortTerm term : terms) {
             FileColumn column = find(term.column(), LayoutOptions.SORT_BY);
-            if (column.fileType() == FileType.DECIMAL_TEXT) {
+            if (column.fileType() == FileType.FORMATTED) {
                 throw new TarnException(
                                 ErrorCode.FEATURE_NOT_SUPPORTED,
                                 describe(LayoutOptions.SORT_BY, term.column()) + "is of type " + column.sqlType()
                                         + ", which cannot be used for sorting")
-                        .withDetail("The values are published as text, which does not sort numerically.");
+                        .withDetail("The values are published as text, which has a different sort order.");
             }
             if (columns.stream().anyMatch(other -> other.column().equals(column))) {
                 throw invalid(LayoutOptions.SORT_BY, term.column(), "is specified more than once");

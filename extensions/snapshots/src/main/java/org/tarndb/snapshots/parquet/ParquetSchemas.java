@@ -36,8 +36,7 @@ final class ParquetSchemas {
             case DOUBLE -> plain(column, PrimitiveTypeName.DOUBLE);
             case BINARY -> plain(column, PrimitiveTypeName.BINARY);
             case DECIMAL -> decimal(column);
-            case STRING, DECIMAL_TEXT ->
-                annotated(column, PrimitiveTypeName.BINARY, LogicalTypeAnnotation.stringType());
+            case STRING, FORMATTED -> annotated(column, PrimitiveTypeName.BINARY, LogicalTypeAnnotation.stringType());
             case DATE -> annotated(column, PrimitiveTypeName.INT32, LogicalTypeAnnotation.dateType());
             case TIME ->
                 annotated(column, PrimitiveTypeName.INT64, LogicalTypeAnnotation.timeType(false, TimeUnit.MICROS));

@@ -166,20 +166,20 @@ public final class ParquetTableReader implements AutoCloseable {
 
     private boolean matchesPredicates() {
         for (ColumnPredicate predicate : predicates) {
-            if (!predicate.test(valueOf(predicate.fieldId()))) {
+            if (!matches(predicate)) {
                 return false;
             }
         }
         return true;
     }
 
-    private @Nullable Object valueOf(int fieldId) {
+    private boolean matches(ColumnPredicate predicate) {
         for (int i = 0; i < readColumns.size(); i++) {
-            if (readColumns.get(i).fieldId() == fieldId) {
-                return row[i];
+            if (readColumns.get(i).fieldId() == predicate.fieldId()) {
+                return predicate.test(readColumns.get(i).sqlType(), row[i]);
             }
         }
-        return null;
+        return predicate instanceof ColumnPredicate.IsNull;
     }
 
     /** Returns the zero-based position of the current row in the file. */

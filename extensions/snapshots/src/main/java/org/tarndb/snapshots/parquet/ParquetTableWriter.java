@@ -22,10 +22,11 @@ import org.apache.parquet.io.api.RecordConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.parquet.FileSummary.ColumnSummary;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A writer for one local, Zstandard-compressed Parquet file. It buffers up to one row group plus one page per column.
@@ -103,12 +104,12 @@ public final class ParquetTableWriter implements AutoCloseable {
     }
 
     /** Estimates the encoded size of a row. */
-    private static long bytesOf(@Nullable Object[] row) {
+    private long bytesOf(@Nullable Object[] row) {
         long bytes = 0;
-        for (Object value : row) {
-            bytes += value instanceof String text
-                    ? text.length()
-                    : value instanceof byte[] array ? array.length : Long.BYTES;
+        for (int i = 0; i < row.length; i++) {
+            Object value = row[i];
+            SqlType type = columns.get(i).sqlType();
+            bytes += value == null || type.width() > 0 ? Long.BYTES : type.heapBytes(value);
         }
         return bytes;
     }
@@ -282,17 +283,18 @@ public final class ParquetTableWriter implements AutoCloseable {
                 nulls++;
             } else if (value instanceof Double number && number.isNaN()) {
                 nans++;
-            } else {
+            } else if (column.fileType() != FileType.FORMATTED) {
                 widen(value);
             }
         }
 
         @SuppressWarnings("ReferenceEquality") // identity only skips a redundant comparison
         private void widen(Object value) {
-            if (low == null || (value != low && Values.compare(value, low) < 0)) {
+            SqlType order = column.isPadded() ? SqlType.TEXT : column.sqlType();
+            if (low == null || (value != low && order.compare(value, low) < 0)) {
                 low = value;
             }
-            if (high == null || (value != high && Values.compare(value, high) > 0)) {
+            if (high == null || (value != high && order.compare(value, high) > 0)) {
                 high = value;
             }
         }

@@ -26,13 +26,12 @@ record RangeFilter(
 
     /** Converts a bound. Returns null for types that SQL and Parquet may order differently. */
     private static @Nullable Object bound(@Nullable Object value, PrimitiveType field, FileColumn column) {
-        if (value == null) {
+        if (value == null || column.isPadded()) {
             return null;
         }
         // Dropping a fraction is safe in either direction because the stored values are integers.
         return switch (column.fileType()) {
-            case INTEGER, BIGINT, DATE, TIMESTAMP -> integer((Long) value, field);
-            case TIME -> integer((Long) value / ValueWriter.NANOS_PER_MICRO, field);
+            case INTEGER, BIGINT, DATE, TIME, TIMESTAMP, INSTANT -> integer((Long) value, field);
             case DECIMAL -> {
                 BigInteger unscaled = ((BigDecimal) value)
                         .movePointRight(column.sqlType().scale())

@@ -18,7 +18,7 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.storage.type.Values;
+import org.tarndb.snapshots.schema.FileType;
 
 /** A materializer that assembles each row in an array. */
 final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
@@ -98,7 +98,7 @@ final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
             dictionary = new @Nullable Object[values.getMaxId() + 1];
             for (int id = 0; id < dictionary.length; id++) {
                 dictionary[id] = switch (column.fileType()) {
-                    case STRING, DECIMAL_TEXT, BINARY, UUID -> convert(values.decodeToBinary(id));
+                    case STRING, FORMATTED, BINARY, UUID -> convert(values.decodeToBinary(id));
                     case FLOAT, DOUBLE -> decodeFloating(values, id);
                     case DECIMAL -> decimal(values, id);
                     default -> decodeInteger(values, id);
@@ -166,18 +166,13 @@ final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
         }
 
         private Object convert(long value) {
-            return switch (column.fileType()) {
-                case DECIMAL -> BigDecimal.valueOf(value, scale);
-                case TIME -> value * ValueWriter.NANOS_PER_MICRO;
-                case INSTANT -> Values.toLocalDateTime(value).atOffset(ZoneOffset.UTC);
-                default -> value;
-            };
+            return column.fileType() == FileType.DECIMAL ? BigDecimal.valueOf(value, scale) : (Object) value;
         }
 
         private Object convert(Binary value) {
             return switch (column.fileType()) {
                 case DECIMAL -> new BigDecimal(new BigInteger(value.getBytes()), scale);
-                case DECIMAL_TEXT -> new BigDecimal(value.toStringUsingUTF8());
+                case FORMATTED -> column.sqlType().parse(value.toStringUsingUTF8(), ZoneOffset.UTC);
                 case STRING -> value.toStringUsingUTF8();
                 case UUID -> {
                     ByteBuffer bytes = value.toByteBuffer();

@@ -2,18 +2,14 @@ package org.tarndb.snapshots.parquet;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.UUID;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.RecordConsumer;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /**
  * A writer for the non-null values of one column. A value that the file type cannot represent exactly is an internal
@@ -21,7 +17,6 @@ import org.tarndb.storage.type.Values;
  */
 @FunctionalInterface
 interface ValueWriter {
-    int NANOS_PER_MICRO = 1000;
 
     void write(RecordConsumer output, Object value);
 
@@ -29,30 +24,20 @@ interface ValueWriter {
         return switch (column.fileType()) {
             case BOOLEAN -> (output, value) -> output.addBoolean((Boolean) value);
             case INTEGER, DATE -> (output, value) -> output.addInteger(Math.toIntExact((Long) value));
-            case BIGINT, TIMESTAMP -> (output, value) -> output.addLong((Long) value);
+            case BIGINT, TIME, TIMESTAMP, INSTANT -> (output, value) -> output.addLong((Long) value);
             case FLOAT -> (output, value) -> output.addFloat((float) (double) (Double) value);
             case DOUBLE -> (output, value) -> output.addDouble((Double) value);
             case DECIMAL -> decimal(column.sqlType());
             case STRING -> (output, value) -> output.addBinary(text((String) value));
-            case DECIMAL_TEXT -> (output, value) -> output.addBinary(text(((BigDecimal) value).toPlainString()));
+            case FORMATTED -> (output, value) -> output.addBinary(text(column.format(value)));
             case BINARY -> (output, value) -> output.addBinary(Binary.fromConstantByteArray((byte[]) value));
-            case TIME -> (output, value) -> output.addLong(micros((Long) value, column));
-            case INSTANT -> (output, value) -> output.addLong(Values.toMicros(((OffsetDateTime) value).toInstant()));
-            case UUID -> (output, value) -> output.addBinary(Binary.fromConstantByteArray(bytes((UUID) value)));
+            case UUID -> (output, value) -> output.addBinary(Binary.fromConstantByteArray(SqlType.UUID.encode(value)));
         };
     }
 
     /** Encodes a string without the intermediate buffer of {@code Binary.fromString}. */
     private static Binary text(String value) {
         return Binary.fromConstantByteArray(value.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static long micros(long nanos, FileColumn column) {
-        if (nanos % NANOS_PER_MICRO != 0) {
-            throw TarnException.internal("time " + nanos + " ns exceeds the precision of column \"" + column.name()
-                    + "\" of type " + column.sqlType());
-        }
-        return nanos / NANOS_PER_MICRO;
     }
 
     private static ValueWriter decimal(SqlType type) {
@@ -84,12 +69,5 @@ interface ValueWriter {
         Arrays.fill(extended, 0, pad, (byte) (bytes[0] < 0 ? -1 : 0));
         System.arraycopy(bytes, 0, extended, pad, bytes.length);
         return extended;
-    }
-
-    private static byte[] bytes(UUID value) {
-        return ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(value.getMostSignificantBits())
-                .putLong(value.getLeastSignificantBits())
-                .array();
     }
 }

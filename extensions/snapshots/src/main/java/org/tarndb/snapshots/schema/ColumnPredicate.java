@@ -1,14 +1,14 @@
 package org.tarndb.snapshots.schema;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.SqlType;
 
 /** A predicate on one column. Values use the internal representation and SQL ordering. */
 public sealed interface ColumnPredicate {
     int fieldId();
 
     /** Returns whether a value matches. NULL matches only {@link IsNull}. */
-    boolean test(@Nullable Object value);
+    boolean test(SqlType type, @Nullable Object value);
 
     /** A range of values. A null bound means unbounded. */
     record Range(
@@ -22,31 +22,31 @@ public sealed interface ColumnPredicate {
         }
 
         @Override
-        public boolean test(@Nullable Object value) {
-            return value != null && isAboveLow(value) && isBelowHigh(value);
+        public boolean test(SqlType type, @Nullable Object value) {
+            return value != null && isAboveLow(type, value) && isBelowHigh(type, value);
         }
 
-        private boolean isAboveLow(Object value) {
-            int order = low == null ? 1 : Values.compare(value, low);
+        private boolean isAboveLow(SqlType type, Object value) {
+            int order = low == null ? 1 : type.compare(value, low);
             return order > 0 || (order == 0 && lowInclusive);
         }
 
-        private boolean isBelowHigh(Object value) {
-            int order = high == null ? -1 : Values.compare(value, high);
+        private boolean isBelowHigh(SqlType type, Object value) {
+            int order = high == null ? -1 : type.compare(value, high);
             return order < 0 || (order == 0 && highInclusive);
         }
     }
 
     record IsNull(int fieldId) implements ColumnPredicate {
         @Override
-        public boolean test(@Nullable Object value) {
+        public boolean test(SqlType type, @Nullable Object value) {
             return value == null;
         }
     }
 
     record IsNotNull(int fieldId) implements ColumnPredicate {
         @Override
-        public boolean test(@Nullable Object value) {
+        public boolean test(SqlType type, @Nullable Object value) {
             return value != null;
         }
     }

@@ -8,7 +8,6 @@ import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The ordered columns of a table's data files. Immutable.
@@ -18,7 +17,6 @@ import org.tarndb.storage.type.TypeKind;
  */
 public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer> keyFieldIds) {
     private static final String ROW_ID_NAME = "_tarn_row_id";
-    private static final String OFFSET_SUFFIX = "_utc_offset_seconds";
 
     public FileSchema {
         columns = List.copyOf(columns);
@@ -92,9 +90,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
         private int valueId(int ordinal) {
             SqlType type = table.columns().get(ordinal).type();
-            FileType fileType = FileType.of(type);
-            boolean wide = type.kind() == TypeKind.TIME && fileType == FileType.BIGINT;
-            return FieldIds.ofValue(table.columnId(ordinal), fileType, wide);
+            return FieldIds.ofValue(table.columnId(ordinal), FileType.of(type));
         }
 
         private void add(int ordinal) {
@@ -102,15 +98,6 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             FileType type = FileType.of(column.type());
             boolean inKey = table.primaryKey().contains(ordinal);
             columns.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, column.type(), type, inKey));
-            if (type == FileType.INSTANT) {
-                columns.add(new FileColumn(
-                        FieldIds.ofOffset(table.columnId(ordinal)),
-                        uniqueName(column.name() + OFFSET_SUFFIX),
-                        Role.OFFSET,
-                        SqlType.INTEGER,
-                        FileType.INTEGER,
-                        inKey));
-            }
         }
 
         private String uniqueName(String baseName) {
@@ -135,19 +122,14 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
         private static final int FIRST = 8;
         private static final int IDS_PER_COLUMN = 4;
-        private static final int OFFSET = 1;
+
         private static final int WIDE = 2;
 
         private FieldIds() {}
 
-        static int ofValue(int columnId, FileType type, boolean wide) {
+        static int ofValue(int columnId, FileType type) {
             int id = Math.addExact(FIRST, Math.multiplyExact(columnId, IDS_PER_COLUMN));
-            return wide || type == FileType.DECIMAL_TEXT ? id + WIDE : id;
-        }
-
-        /** Returns the ID of the UTC offset field of a TIMESTAMP WITH TIME ZONE column. */
-        static int ofOffset(int columnId) {
-            return ofValue(columnId, FileType.INSTANT, false) + OFFSET;
+            return type == FileType.FORMATTED ? id + WIDE : id;
         }
 
         static boolean belongToSameColumn(int id, int other) {
@@ -156,7 +138,7 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
         /** Returns the highest field ID reserved for columns up to {@code lastColumnId}. */
         static int last(int lastColumnId) {
-            return ofValue(lastColumnId + 1, FileType.INSTANT, false) - 1;
+            return ofValue(lastColumnId + 1, FileType.INSTANT) - 1;
         }
     }
 }

@@ -8,7 +8,7 @@ public enum FileType {
     BOOLEAN,
     /** {@code Long} within the 32-bit range. */
     INTEGER,
-    /** {@code Long}. Also stores sub-microsecond TIME as nanoseconds, and intervals as months or microseconds. */
+    /** {@code Long}. */
     BIGINT,
     /** {@code Double} with float precision. */
     FLOAT,
@@ -18,17 +18,17 @@ public enum FileType {
     DECIMAL,
     /** {@code String}. */
     STRING,
-    /** {@code BigDecimal} of more than 38 digits, stored as a plain string. */
-    DECIMAL_TEXT,
+    /** The internal form of a type that Iceberg lacks, stored as a string in PostgreSQL's text format. */
+    FORMATTED,
     /** {@code byte[]}. */
     BINARY,
     /** {@code Long}: epoch day. */
     DATE,
-    /** {@code Long}: nanoseconds since midnight, with microsecond precision. */
+    /** {@code Long}: microseconds since midnight. */
     TIME,
     /** {@code Long}: microseconds since 1970-01-01 00:00:00. */
     TIMESTAMP,
-    /** {@code OffsetDateTime} in UTC. A separate column stores the original offset. */
+    /** {@code Long}: microseconds since 1970-01-01 00:00:00 UTC. */
     INSTANT,
     /** {@code UUID}. */
     UUID;
@@ -36,30 +36,28 @@ public enum FileType {
     /** The maximum precision of an Iceberg decimal. */
     public static final int MAX_DECIMAL_PRECISION = 38;
 
-    private static final int MAX_TIME_PRECISION = 6;
-
     /** Returns the file type that stores a SQL type without loss. */
     public static FileType of(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> BOOLEAN;
-            case TINYINT, SMALLINT, INTEGER -> INTEGER;
-            case BIGINT, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> BIGINT;
+            case SMALLINT, INTEGER -> INTEGER;
+            case BIGINT -> BIGINT;
+            case INTERVAL, JSON, JSONB, ENUM, ARRAY -> FORMATTED;
             case REAL -> FLOAT;
             case DOUBLE_PRECISION -> DOUBLE;
-            case DECIMAL -> type.precision() <= MAX_DECIMAL_PRECISION ? DECIMAL : DECIMAL_TEXT;
-            case CHAR, VARCHAR -> STRING;
-            case BINARY, VARBINARY -> BINARY;
+            case DECIMAL ->
+                type.precision() != SqlType.UNSPECIFIED && type.precision() <= MAX_DECIMAL_PRECISION
+                        ? DECIMAL
+                        : FORMATTED;
+            case CHAR, VARCHAR, TEXT -> STRING;
+            case BYTEA -> BINARY;
             case DATE -> DATE;
-            case TIME -> isWholeMicros(type) ? TIME : BIGINT;
+            case TIME -> TIME;
             case TIMESTAMP -> TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> INSTANT;
             case UUID -> UUID;
-            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
+            case ROW, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
         };
-    }
-
-    private static boolean isWholeMicros(SqlType type) {
-        return type.precision() != SqlType.UNSPECIFIED && type.precision() <= MAX_TIME_PRECISION;
     }
 
     public boolean isFloating() {

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.schema;
 
-import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn.Role;
 import org.tarndb.storage.catalog.TableDef;
@@ -28,7 +27,7 @@ public final class RowConverter {
         for (int i = 0; i < ordinals.length; i++) {
             ordinals[i] = switch (roles[i]) {
                 case VALUE -> next++;
-                case OFFSET -> next - 1;
+
                 case ROW_ID -> -1;
             };
         }
@@ -45,7 +44,7 @@ public final class RowConverter {
         for (int i = 0; i < ordinals.length; i++) {
             values[i] = switch (roles[i]) {
                 case VALUE -> reader.get(row, ordinals[i]);
-                case OFFSET -> offset(reader.get(row, ordinals[i]));
+
                 case ROW_ID -> keyCodec.decode(key)[0];
             };
         }
@@ -55,12 +54,6 @@ public final class RowConverter {
     /** Returns whether a row from an earlier table version can be decoded with the current definition. */
     public boolean canRead(byte[] row) {
         return layout.canRead(row);
-    }
-
-    private static @Nullable Object offset(@Nullable Object timestamp) {
-        return timestamp == null
-                ? null
-                : (long) ((OffsetDateTime) timestamp).getOffset().getTotalSeconds();
     }
 
     /** Encodes the values of {@link FileSchema#keyColumns} as a row key. */

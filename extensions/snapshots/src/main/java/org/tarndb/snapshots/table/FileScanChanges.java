@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.ErrorCode;
@@ -98,24 +98,21 @@ final class FileScanChanges implements Changes {
         return true;
     }
 
-    private static boolean isSame(@Nullable Object[] published, @Nullable Object[] current) {
+    private boolean isSame(@Nullable Object[] published, @Nullable Object[] current) {
         for (int i = 0; i < current.length; i++) {
-            if (!isSame(published[i], current[i])) {
+            if (!isSame(columns.get(i), published[i], current[i])) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Compares values exactly, so -0.0 differs from 0.0. UTC offsets are compared in their own column. */
-    private static boolean isSame(@Nullable Object published, @Nullable Object current) {
-        if (published instanceof byte[] bytes && current instanceof byte[] otherBytes) {
-            return Arrays.equals(bytes, otherBytes);
+    /** Compares values exactly, so -0.0 differs from 0.0, and 1.0 from 1.00. */
+    private static boolean isSame(FileColumn column, @Nullable Object published, @Nullable Object current) {
+        if (column.fileType() == FileType.FORMATTED && published != null && current != null) {
+            return column.format(published).equals(column.format(current));
         }
-        if (published instanceof OffsetDateTime timestamp && current instanceof OffsetDateTime other) {
-            return timestamp.isEqual(other);
-        }
-        return Objects.equals(published, current);
+        return Objects.deepEquals(published, current);
     }
 
     @Override

@@ -1,8 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -10,8 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
-import org.tarndb.snapshots.schema.FileColumn.Role;
-import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.TarnException;
 
@@ -20,13 +15,9 @@ public final class IcebergScan implements AutoCloseable {
     private final SnapshotFiles files;
     private final Iterator<LiveFile> remaining;
     private final List<FileColumn> allColumns;
-    /** The requested columns followed by their UTC offset columns. */
     private final List<FileColumn> readColumns;
 
     private final List<ColumnPredicate> predicates;
-    private final int width;
-    /** The position of each requested column's UTC offset, or -1 if it has none. */
-    private final int[] offsets;
 
     private @Nullable ParquetTableReader reader;
     /** The rows left in the current file when no columns are needed and the file is not opened. */
@@ -44,25 +35,8 @@ public final class IcebergScan implements AutoCloseable {
         this.files = files;
         this.remaining = live.iterator();
         this.allColumns = allColumns;
-        this.readColumns = new ArrayList<>(columns);
+        this.readColumns = columns;
         this.predicates = predicates;
-        this.width = columns.size();
-        this.offsets = new int[width];
-        for (int i = 0; i < width; i++) {
-            FileColumn offset = offsetOf(columns.get(i));
-            offsets[i] = offset == null ? -1 : readColumns.size();
-            if (offset != null) {
-                readColumns.add(offset);
-            }
-        }
-    }
-
-    private @Nullable FileColumn offsetOf(FileColumn column) {
-        int next = allColumns.indexOf(column) + 1;
-        boolean hasOffset = column.fileType() == FileType.INSTANT
-                && next < allColumns.size()
-                && allColumns.get(next).role() == Role.OFFSET;
-        return hasOffset ? allColumns.get(next) : null;
     }
 
     /** Advances to the next row. Returns false at the end. */
@@ -99,25 +73,14 @@ public final class IcebergScan implements AutoCloseable {
 
     /** Returns the requested values of the current row. The caller may keep the array. */
     public @Nullable Object[] row() {
-        if (width == 0) {
+        if (readColumns.isEmpty()) {
             return new @Nullable Object[0];
         }
         ParquetTableReader current = reader;
         if (current == null) {
             throw TarnException.internal("scan is not positioned on a row");
         }
-        @Nullable Object[] values = current.row();
-        @Nullable Object[] row = new @Nullable Object[width];
-        for (int i = 0; i < width; i++) {
-            row[i] = offsets[i] < 0 ? values[i] : applyOffset(values[i], values[offsets[i]]);
-        }
-        return row;
-    }
-
-    private static @Nullable Object applyOffset(@Nullable Object instant, @Nullable Object offset) {
-        return instant instanceof OffsetDateTime timestamp && offset instanceof Long seconds
-                ? timestamp.withOffsetSameInstant(ZoneOffset.ofTotalSeconds(Math.toIntExact(seconds)))
-                : instant;
+        return current.row();
     }
 
     /** Returns the number of data files opened so far. */

@@ -33,8 +33,8 @@ class FileLayoutTest {
                     new ColumnDef("at", SqlType.TIMESTAMP_TZ, true, null),
                     new ColumnDef("x", SqlType.DOUBLE, true, null),
                     new ColumnDef("wide", SqlType.decimal(60, 2), true, null),
-                    new ColumnDef("time_nanos", new SqlType(TypeKind.TIME, 9, 0), true, null),
-                    new ColumnDef("duration", SqlType.INTERVAL_DAY_TIME, true, null)),
+                    new ColumnDef("time_nanos", SqlType.of(TypeKind.TIME, 9, 0), true, null),
+                    new ColumnDef("duration", SqlType.INTERVAL, true, null)),
             List.of(0),
             "t_pkey",
             List.of());

@@ -47,7 +47,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 class ParquetRoundTripTest {
     private static final ParquetOptions SMALL = new ParquetOptions(64 << 10, 4 << 10, 100);
@@ -126,19 +125,6 @@ class ParquetRoundTripTest {
     }
 
     @Test
-    void storesUtcOffsetInSeparateColumn() {
-        FileSchema schema = FileSchema.of(SampleTables.ofAllTypes());
-        int position = -1;
-        for (int i = 0; i < schema.columns().size(); i++) {
-            position = schema.columns().get(i).role() == FileColumn.Role.OFFSET ? i : position;
-        }
-        FileColumn offset = schema.columns().get(position);
-        FileColumn instant = schema.columns().get(position - 1);
-        assertEquals(instant.name() + "_utc_offset_seconds", offset.name());
-        assertEquals(instant.fieldId() + 1, offset.fieldId());
-    }
-
-    @Test
     void returnsColumnsInProjectionOrder() throws IOException {
         TableDef table = SampleTables.ofAllTypes();
         FileSchema schema = FileSchema.of(table);
@@ -165,7 +151,7 @@ class ParquetRoundTripTest {
             int column = position;
             rows.sort((a, b) -> a[column] == null || b[column] == null
                     ? Boolean.compare(a[column] != null, b[column] != null)
-                    : Values.compare(a[column], b[column]));
+                    : schema.columns().get(column).sqlType().compare(a[column], b[column]));
             write(schema, rows);
             FileColumn tested = schema.columns().get(position);
             for (int i = 0; i < 2; i++) {
@@ -173,7 +159,9 @@ class ParquetRoundTripTest {
                 Object high = random.nextBoolean() ? null : rows.get(random.nextInt(200))[position];
                 Range range = new Range(tested.fieldId(), low, random.nextBoolean(), high, random.nextBoolean());
                 assertRows(
-                        rows.stream().filter(row -> range.test(row[column])).toList(),
+                        rows.stream()
+                                .filter(row -> range.test(tested.sqlType(), row[column]))
+                                .toList(),
                         read(schema.columns(), List.of(range), schema));
             }
             ColumnPredicate isNull = new ColumnPredicate.IsNull(tested.fieldId());
@@ -371,7 +359,7 @@ class ParquetRoundTripTest {
         assertEquals(SqlType.TIME, table.columns().get(time).type());
         int before = FileSchema.of(table).columns().get(time).fieldId();
         TableDef finer = TableAlterations.withChangedColumn(
-                table, time, table.columns().get(time).withType(new SqlType(TypeKind.TIME, 9, 0)));
+                table, time, table.columns().get(time).withType(SqlType.of(TypeKind.TIME, 9, 0)));
         assertEquals(-1, FileSchema.of(finer).indexOf(before));
         assertEquals(table.columnId(time), finer.columnId(time));
     }
@@ -450,7 +438,7 @@ class ParquetRoundTripTest {
         Range text = Range.equalTo(schema.valueFieldId(1), "v2"); // matches non-adjacent pages
         assertRows(
                 rows.stream()
-                        .filter(row -> ids.test(row[0]) && text.test(row[1]))
+                        .filter(row -> ids.test(SqlType.BIGINT, row[0]) && text.test(SqlType.TEXT, row[1]))
                         .toList(),
                 read(schema.columns(), List.of(ids, text), schema));
     }

@@ -200,7 +200,8 @@ class LayoutFilesTest {
         int position = columns(table).stream().map(FileColumn::fieldId).toList().indexOf(predicate.fieldId());
         assertEquals(
                 Rows.texts(table.database.decodedRows(1).stream()
-                        .filter(row -> predicate.test(row[position]))
+                        .filter(row ->
+                                predicate.test(columns(table).get(position).sqlType(), row[position]))
                         .collect(Collectors.toList())),
                 rows,
                 partitionBy);

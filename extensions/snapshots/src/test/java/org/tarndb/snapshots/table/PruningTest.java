@@ -78,7 +78,7 @@ class PruningTest {
         int skipped = 0;
         for (ColumnPredicate predicate : predicates(snapshot.tableColumns().get(1), values, random)) {
             List<@Nullable Object[]> expected = new ArrayList<>(database.decodedRows(1));
-            expected.removeIf(row -> !predicate.test(row[1]));
+            expected.removeIf(row -> !predicate.test(type, row[1]));
             List<@Nullable Object[]> rows = new ArrayList<>();
             try (IcebergScan scan = reader.scan(snapshot, snapshot.tableColumns(), List.of(predicate))) {
                 while (scan.next()) {
@@ -100,7 +100,7 @@ class PruningTest {
             String longer = "a beginning longer than a bound";
             values.addAll(List.of(longer + "a", longer + "b", "\uDBFF\uDFFF".repeat(20), "\uFFFF".repeat(20)));
         }
-        if (type.kind() == TypeKind.VARBINARY) {
+        if (type.kind() == TypeKind.BYTEA) {
             byte[] high = new byte[20];
             Arrays.fill(high, (byte) -1);
             values.add(high);

@@ -23,6 +23,9 @@ public final class Rows {
         if (value == null) {
             return "NULL";
         }
+        if (value instanceof List<?> elements) {
+            return "[" + text(elements.toArray()) + "]";
+        }
         String type = value.getClass().getSimpleName();
         return type + ":" + (value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value);
     }

@@ -3,21 +3,24 @@ package org.tarndb.snapshots.testkit;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** Sample tables and values that cover every SQL type. */
 public final class SampleTables {
@@ -30,8 +33,8 @@ public final class SampleTables {
     public static List<SqlType> allTypes() {
         return List.of(
                 SqlType.BOOLEAN,
-                SqlType.TINYINT,
                 SqlType.SMALLINT,
+                SqlType.NUMERIC,
                 SqlType.INTEGER,
                 SqlType.BIGINT,
                 SqlType.decimal(4, 2),
@@ -47,18 +50,20 @@ public final class SampleTables {
                 SqlType.character(4),
                 SqlType.VARCHAR,
                 SqlType.varchar(20),
-                new SqlType(TypeKind.BINARY, 4, 0),
-                SqlType.VARBINARY,
+                SqlType.of(TypeKind.BYTEA, 4, 0),
+                SqlType.BYTEA,
                 SqlType.DATE,
                 SqlType.TIME,
-                new SqlType(TypeKind.TIME, 0, 0),
-                new SqlType(TypeKind.TIME, 9, 0),
+                SqlType.of(TypeKind.TIME, 0, 0),
+                SqlType.TEXT,
                 SqlType.TIMESTAMP,
-                new SqlType(TypeKind.TIMESTAMP, 3, 0),
+                SqlType.of(TypeKind.TIMESTAMP, 3, 0),
                 SqlType.TIMESTAMP_TZ,
                 SqlType.UUID,
-                SqlType.INTERVAL_YEAR_MONTH,
-                SqlType.INTERVAL_DAY_TIME);
+                SqlType.INTERVAL,
+                SqlType.JSONB,
+                SqlType.array(SqlType.TEXT),
+                SqlType.array(SqlType.REAL));
     }
 
     /** Returns a table with a BIGINT primary key and one column per type. */
@@ -82,11 +87,13 @@ public final class SampleTables {
     public static List<Object> edges(SqlType type) {
         return switch (type.kind()) {
             case BOOLEAN -> List.of(true, false);
-            case TINYINT -> List.of(-128L, 127L, 0L);
             case SMALLINT -> List.of(-32_768L, 32_767L, 0L);
             case INTEGER -> List.of((long) Integer.MIN_VALUE, (long) Integer.MAX_VALUE, 0L);
-            case BIGINT, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> List.of(Long.MIN_VALUE, Long.MAX_VALUE, 0L, -1L);
+            case BIGINT -> List.of(Long.MIN_VALUE, Long.MAX_VALUE, 0L, -1L);
             case DECIMAL -> {
+                if (type.equals(SqlType.NUMERIC)) {
+                    yield parseAll(type, "1.0", "1.00", "-1e50", "1e-50");
+                }
                 BigInteger max = BigInteger.TEN.pow(type.precision()).subtract(BigInteger.ONE);
                 yield List.of(
                         new BigDecimal(max, type.scale()),
@@ -113,36 +120,33 @@ public final class SampleTables {
                         Double.NEGATIVE_INFINITY,
                         Double.POSITIVE_INFINITY);
             case CHAR -> List.of("    ", "a\u0000b ", "\uFFFD\uFFFF\uD83D\uDE00 ");
-            case VARCHAR -> List.of("", "\u0000", "\uFFFF", "\uD83D\uDE00", "\uDBFF\uDFFF", "e\u0301", "'\"\\\n");
-            case BINARY -> List.of(new byte[4], new byte[] {-1, -1, -1, -1});
-            case VARBINARY -> List.of(new byte[0], new byte[] {0}, new byte[] {-1, -1, -1});
+            case VARCHAR, TEXT -> List.of("", "\u0000", "\uFFFF", "\uD83D\uDE00", "\uDBFF\uDFFF", "e\u0301", "'\"\\\n");
+            case BYTEA -> List.of(new byte[0], new byte[] {0}, new byte[] {-1, -1, -1});
             case DATE -> List.of(MIN_DAY, MAX_DAY, 0L, -1L);
-            case TIME -> List.of(0L, DateTimes.truncate(DateTimes.NANOS_PER_DAY - 1, type));
-            case TIMESTAMP ->
+            case TIME -> List.of(0L, roundDown(DateTimes.MICROS_PER_DAY - 1, type));
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 List.of(
                         MIN_DAY * DateTimes.MICROS_PER_DAY,
-                        DateTimes.truncate((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, type),
-                        DateTimes.truncate(-1L, type));
-            case TIMESTAMP_WITH_TIME_ZONE ->
-                List.of(
-                        timestamp(MIN_DAY * DateTimes.MICROS_PER_DAY, 0),
-                        timestamp((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, 0),
-                        timestamp(-1, 18 * 3600),
-                        timestamp(-1, -18 * 3600),
-                        timestamp(0, 5 * 3600 + 1800 + 7));
+                        roundDown((MAX_DAY + 1) * DateTimes.MICROS_PER_DAY - 1, type),
+                        roundDown(-1L, type));
+            case INTERVAL -> parseAll(type, "0", "1 month", "30 days", "-1 year 2 days -00:00:00.000001");
+            case JSONB -> parseAll(type, "null", "[]", "1.0", "1.00", "{\"a\": [\"\\n\"]}");
+            case ARRAY -> List.of(List.of(), Collections.singletonList(null), edges(type.element()));
             case UUID -> List.of(new UUID(0, 0), new UUID(-1, -1), new UUID(Long.MIN_VALUE, 1));
-            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
+            default -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 
     private static Object randomValue(SqlType type, Random random) {
         return switch (type.kind()) {
             case BOOLEAN -> random.nextBoolean();
-            case TINYINT -> (long) (byte) random.nextInt();
             case SMALLINT -> (long) (short) random.nextInt();
             case INTEGER -> (long) random.nextInt();
-            case BIGINT, INTERVAL_YEAR_MONTH, INTERVAL_DAY_TIME -> random.nextLong();
+            case BIGINT -> random.nextLong();
             case DECIMAL -> {
+                if (type.equals(SqlType.NUMERIC)) {
+                    yield BigDecimal.valueOf(random.nextLong(), random.nextInt(30));
+                }
                 int bits = BigInteger.TEN.pow(type.precision()).bitLength() - 1;
                 BigInteger unscaled = new BigInteger(random.nextInt(bits + 1), random);
                 yield new BigDecimal(random.nextBoolean() ? unscaled : unscaled.negate(), type.scale());
@@ -150,22 +154,27 @@ public final class SampleTables {
             case REAL -> (double) (random.nextFloat() * 1e6f - 5e5f);
             case DOUBLE_PRECISION -> random.nextGaussian() * 1e9;
             case CHAR -> String.format(Locale.ROOT, "%4d", random.nextInt(10_000));
-            case VARCHAR -> text(random);
-            case BINARY -> bytes(random, 4);
-            case VARBINARY -> bytes(random, random.nextInt(40));
+            case VARCHAR, TEXT -> text(random);
+            case BYTEA ->
+                bytes(random, random.nextInt(type.precision() == SqlType.UNSPECIFIED ? 40 : type.precision() + 1));
             case DATE -> MIN_DAY + random.nextInt((int) (MAX_DAY - MIN_DAY));
-            case TIME -> DateTimes.truncate((long) (random.nextDouble() * DateTimes.NANOS_PER_DAY), type);
-            case TIMESTAMP -> DateTimes.truncate(random.nextInt() * 1_000_001L, type);
-            case TIMESTAMP_WITH_TIME_ZONE -> timestamp(random.nextInt() * 1_000_001L, (random.nextInt(97) - 48) * 900);
+            case TIME -> roundDown((long) (random.nextDouble() * DateTimes.MICROS_PER_DAY), type);
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> roundDown(random.nextInt() * 1_000_001L, type);
+            case INTERVAL -> new Interval(random.nextInt(), random.nextInt(), random.nextLong());
+            case JSONB -> Json.parse("{\"n\": " + random.nextInt() + "}");
+            case ARRAY -> Arrays.asList(value(type.element(), random), value(type.element(), random));
             case UUID -> new UUID(random.nextLong(), random.nextLong());
-            case NULL -> throw new IllegalArgumentException("invalid column type " + type);
+            default -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 
-    private static OffsetDateTime timestamp(long micros, int offsetSeconds) {
-        return Values.toLocalDateTime(micros)
-                .atOffset(ZoneOffset.UTC)
-                .withOffsetSameInstant(ZoneOffset.ofTotalSeconds(offsetSeconds));
+    private static List<Object> parseAll(SqlType type, String... texts) {
+        return Stream.of(texts).map(text -> type.parse(text, ZoneOffset.UTC)).toList();
+    }
+
+    private static long roundDown(long micros, SqlType type) {
+        long unit = type.precision() == SqlType.UNSPECIFIED ? 1 : (long) Math.pow(10, 6 - type.precision());
+        return micros - Math.floorMod(micros, unit);
     }
 
     private static String text(Random random) {

@@ -148,11 +148,10 @@ final class PointQuery implements QueryPlan {
             }
             TypeKind kind = column.kind();
             return switch (kind) {
-                case TINYINT -> from.kind().isInteger() && (byte) (long) (Long) value == (Long) value;
                 case SMALLINT -> from.kind().isInteger() && (short) (long) (Long) value == (Long) value;
                 case INTEGER -> from.kind().isInteger() && (int) (long) (Long) value == (Long) value;
                 case BIGINT -> from.kind().isInteger();
-                case BOOLEAN, VARCHAR, VARBINARY, DATE, UUID -> from.kind() == kind;
+                case BOOLEAN, VARCHAR, TEXT, BYTEA, DATE, UUID -> from.kind() == kind;
                 default -> false;
             };
         }

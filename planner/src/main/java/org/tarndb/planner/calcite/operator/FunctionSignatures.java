@@ -93,7 +93,7 @@ final class FunctionSignatures {
         add(Function.STARTS_WITH, BOOLEAN, operands(CHARACTER, CHARACTER), "STARTS_WITH");
         add(Function.ENDS_WITH, BOOLEAN, operands(CHARACTER, CHARACTER), "ENDS_WITH");
         add(Function.TO_HEX, TEXT, operands(ANY), "TO_HEX");
-        add(Function.FROM_HEX, fixed(SqlType.VARBINARY), operands(CHARACTER), "FROM_HEX");
+        add(Function.FROM_HEX, fixed(SqlType.BYTEA), operands(CHARACTER), "FROM_HEX");
         add(
                 Function.REGEXP_LIKE,
                 BOOLEAN,

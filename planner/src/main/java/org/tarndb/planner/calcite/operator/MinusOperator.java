@@ -34,7 +34,7 @@ public final class MinusOperator extends SqlBinaryOperator {
         RelDataType right = binding.getOperandType(1);
         if (SqlTypeUtil.isDatetime(left) && SqlTypeUtil.isDatetime(right)) {
             return TypeMapping.toCalcite(
-                    binding.getTypeFactory(), SqlType.INTERVAL_DAY_TIME, left.isNullable() || right.isNullable());
+                    binding.getTypeFactory(), SqlType.INTERVAL, left.isNullable() || right.isNullable());
         }
         return ReturnTypes.NULLABLE_SUM.inferReturnType(binding);
     }

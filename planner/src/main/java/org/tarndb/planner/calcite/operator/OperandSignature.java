@@ -57,7 +57,7 @@ record OperandSignature(List<SqlTypeFamily> families, int required) {
             case DATE -> SqlType.DATE;
             case TIME -> SqlType.TIME;
             case TIMESTAMP, DATETIME -> SqlType.TIMESTAMP;
-            case BINARY -> SqlType.VARBINARY;
+            case BINARY -> SqlType.BYTEA;
             default -> SqlType.VARCHAR;
         };
         return TypeMapping.toCalcite(factory, type, true);

@@ -16,10 +16,10 @@ import org.tarndb.storage.type.TypeKind;
 /** Rules for inferring the return types of functions. */
 public final class ReturnTypeRules {
     /** The type of a number of seconds with microsecond precision. */
-    static final SqlType SECONDS = new SqlType(TypeKind.DECIMAL, 20, 6);
+    static final SqlType SECONDS = SqlType.of(TypeKind.DECIMAL, 20, 6);
 
     /** The type of a numeric parameter of unknown precision: 40 integer digits and 20 fractional digits. */
-    public static final SqlType ANY_NUMBER = new SqlType(TypeKind.DECIMAL, 60, 20);
+    public static final SqlType ANY_NUMBER = SqlType.of(TypeKind.DECIMAL, 60, 20);
 
     private ReturnTypeRules() {}
 
@@ -31,7 +31,7 @@ public final class ReturnTypeRules {
     static final SqlReturnTypeInference VARYING_STRING = binding -> {
         boolean binary = binding.getOperandType(0).getSqlTypeName() == SqlTypeName.BINARY
                 || binding.getOperandType(0).getSqlTypeName() == SqlTypeName.VARBINARY;
-        return TypeMapping.toCalcite(binding.getTypeFactory(), binary ? SqlType.VARBINARY : SqlType.VARCHAR, false);
+        return TypeMapping.toCalcite(binding.getTypeFactory(), binary ? SqlType.BYTEA : SqlType.VARCHAR, false);
     };
 
     static final SqlReturnTypeInference FIRST_OPERAND = binding -> binding.getOperandType(0);

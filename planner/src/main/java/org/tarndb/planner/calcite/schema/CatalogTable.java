@@ -60,7 +60,7 @@ public final class CatalogTable extends AbstractTable {
             builder.add(column.name(), TypeMapping.toCalcite(factory, column.type(), column.nullable()));
         }
         if (target) {
-            RelDataType bytes = TypeMapping.toCalcite(factory, SqlType.VARBINARY, false);
+            RelDataType bytes = TypeMapping.toCalcite(factory, SqlType.BYTEA, false);
             builder.add(KEY_COLUMN, bytes).add(ROW_COLUMN, bytes);
         }
         return builder.build();

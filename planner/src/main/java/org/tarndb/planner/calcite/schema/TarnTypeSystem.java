@@ -20,7 +20,7 @@ public final class TarnTypeSystem extends RelDataTypeSystemImpl {
         return switch (type) {
             case DECIMAL -> SqlType.MAX_DECIMAL_PRECISION;
             case TIME -> SqlType.MAX_TIME_PRECISION;
-            case TIMESTAMP, TIMESTAMP_TZ -> SqlType.MAX_TIMESTAMP_PRECISION;
+            case TIMESTAMP, TIMESTAMP_TZ -> SqlType.MAX_TIME_PRECISION;
             case CHAR, VARCHAR, BINARY, VARBINARY -> SqlType.MAX_LENGTH;
             default -> super.getMaxPrecision(type);
         };
@@ -34,8 +34,8 @@ public final class TarnTypeSystem extends RelDataTypeSystemImpl {
     @Override
     public int getDefaultPrecision(SqlTypeName type) {
         return switch (type) {
-            case DECIMAL -> SqlType.DEFAULT_DECIMAL_PRECISION;
-            case TIME, TIMESTAMP, TIMESTAMP_TZ -> SqlType.MAX_TIMESTAMP_PRECISION;
+            case DECIMAL -> 38;
+            case TIME, TIMESTAMP, TIMESTAMP_TZ -> SqlType.MAX_TIME_PRECISION;
             default -> super.getDefaultPrecision(type);
         };
     }

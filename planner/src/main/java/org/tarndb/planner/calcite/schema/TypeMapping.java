@@ -28,8 +28,7 @@ public final class TypeMapping {
         SqlTypeName name = nameOf(type.kind());
         return switch (type.kind()) {
             case DECIMAL -> factory.createSqlType(name, type.precision(), type.scale());
-            case INTERVAL_YEAR_MONTH -> factory.createSqlIntervalType(YEAR_MONTH);
-            case INTERVAL_DAY_TIME -> factory.createSqlIntervalType(DAY_SECOND);
+            case INTERVAL -> factory.createSqlIntervalType(DAY_SECOND);
             default ->
                 type.precision() == SqlType.UNSPECIFIED
                         ? factory.createSqlType(name)
@@ -40,7 +39,7 @@ public final class TypeMapping {
     private static SqlTypeName nameOf(TypeKind kind) {
         return switch (kind) {
             case BOOLEAN -> SqlTypeName.BOOLEAN;
-            case TINYINT -> SqlTypeName.TINYINT;
+
             case SMALLINT -> SqlTypeName.SMALLINT;
             case INTEGER -> SqlTypeName.INTEGER;
             case BIGINT -> SqlTypeName.BIGINT;
@@ -48,17 +47,15 @@ public final class TypeMapping {
             case DOUBLE_PRECISION -> SqlTypeName.DOUBLE;
             case DECIMAL -> SqlTypeName.DECIMAL;
             case CHAR -> SqlTypeName.CHAR;
-            case VARCHAR -> SqlTypeName.VARCHAR;
-            case BINARY -> SqlTypeName.BINARY;
-            case VARBINARY -> SqlTypeName.VARBINARY;
+            case VARCHAR, TEXT -> SqlTypeName.VARCHAR;
+            case BYTEA -> SqlTypeName.VARBINARY;
             case DATE -> SqlTypeName.DATE;
             case TIME -> SqlTypeName.TIME;
             case TIMESTAMP -> SqlTypeName.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> SqlTypeName.TIMESTAMP_TZ;
             case UUID -> SqlTypeName.UUID;
-            case INTERVAL_YEAR_MONTH -> SqlTypeName.INTERVAL_YEAR_MONTH;
-            case INTERVAL_DAY_TIME -> SqlTypeName.INTERVAL_DAY_SECOND;
-            case NULL -> SqlTypeName.NULL;
+            case INTERVAL -> SqlTypeName.INTERVAL_DAY_SECOND;
+            default -> SqlTypeName.NULL;
         };
     }
 
@@ -70,23 +67,23 @@ public final class TypeMapping {
     public static SqlType fromCalcite(RelDataType type) {
         return switch (type.getSqlTypeName()) {
             case BOOLEAN -> SqlType.BOOLEAN;
-            case TINYINT -> SqlType.TINYINT;
+            case TINYINT -> SqlType.SMALLINT;
             case SMALLINT -> SqlType.SMALLINT;
             case INTEGER -> SqlType.INTEGER;
             case BIGINT -> SqlType.BIGINT;
             case REAL -> SqlType.REAL;
             case FLOAT, DOUBLE -> SqlType.DOUBLE;
             case DECIMAL -> decimal(type);
-            case CHAR -> new SqlType(TypeKind.CHAR, length(type), 0);
-            case VARCHAR -> new SqlType(TypeKind.VARCHAR, length(type), 0);
-            case BINARY -> new SqlType(TypeKind.BINARY, length(type), 0);
-            case VARBINARY -> new SqlType(TypeKind.VARBINARY, length(type), 0);
+            case CHAR -> SqlType.of(TypeKind.CHAR, length(type), 0);
+            case VARCHAR -> SqlType.of(TypeKind.VARCHAR, length(type), 0);
+            case BINARY -> SqlType.of(TypeKind.BYTEA, length(type), 0);
+            case VARBINARY -> SqlType.of(TypeKind.BYTEA, length(type), 0);
             case DATE -> SqlType.DATE;
-            case TIME -> new SqlType(TypeKind.TIME, type.getPrecision(), 0);
-            case TIMESTAMP -> new SqlType(TypeKind.TIMESTAMP, type.getPrecision(), 0);
-            case TIMESTAMP_TZ -> new SqlType(TypeKind.TIMESTAMP_WITH_TIME_ZONE, type.getPrecision(), 0);
+            case TIME -> SqlType.of(TypeKind.TIME, type.getPrecision(), 0);
+            case TIMESTAMP -> SqlType.of(TypeKind.TIMESTAMP, type.getPrecision(), 0);
+            case TIMESTAMP_TZ -> SqlType.of(TypeKind.TIMESTAMP_WITH_TIME_ZONE, type.getPrecision(), 0);
             case UUID -> SqlType.UUID;
-            case NULL -> SqlType.NULL;
+            case NULL -> SqlType.UNKNOWN;
             default -> fromInterval(type);
         };
     }
@@ -94,17 +91,17 @@ public final class TypeMapping {
     private static SqlType fromInterval(RelDataType type) {
         SqlTypeName name = type.getSqlTypeName();
         if (SqlTypeName.YEAR_INTERVAL_TYPES.contains(name)) {
-            return SqlType.INTERVAL_YEAR_MONTH;
+            return SqlType.INTERVAL;
         }
         if (SqlTypeName.DAY_INTERVAL_TYPES.contains(name)) {
-            return SqlType.INTERVAL_DAY_TIME;
+            return SqlType.INTERVAL;
         }
         throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "type " + name.getName() + " is not supported");
     }
 
     private static SqlType decimal(RelDataType type) {
         int scale = Math.max(0, type.getScale());
-        return new SqlType(TypeKind.DECIMAL, Math.max(type.getPrecision(), Math.max(scale, 1)), scale);
+        return SqlType.of(TypeKind.DECIMAL, Math.max(type.getPrecision(), Math.max(scale, 1)), scale);
     }
 
     private static int length(RelDataType type) {

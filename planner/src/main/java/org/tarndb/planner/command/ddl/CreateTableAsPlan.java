@@ -110,7 +110,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     }
 
     private static SqlType typeOf(ResultColumn column) {
-        if (column.type().kind() == TypeKind.NULL) {
+        if (column.type().kind() == TypeKind.UNKNOWN) {
             throw new TarnException(
                             ErrorCode.INVALID_DEFINITION,
                             "could not determine data type of column \"" + column.label() + "\"")

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import org.tarndb.planner.analyzer.TypeNames;
+import java.time.ZoneOffset;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.math.BigDecimal;
@@ -7,24 +9,25 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
-import org.tarndb.planner.analyzer.IntervalParser;
+
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * An integer or interval argument of a command, written as a literal or a parameter. Immutable.
  *
  * @param description the name of the argument in error messages
- * @param type BIGINT or INTERVAL_DAY_TIME
+ * @param type BIGINT or INTERVAL
  * @param literal the literal value (microseconds for an interval), or null for a parameter
  * @param parameter the parameter index, or -1 for a literal
  */
@@ -57,12 +60,10 @@ record CommandArgument(
      */
     static CommandArgument interval(String description, Expression node) {
         if (node instanceof Parameter placeholder) {
-            return new CommandArgument(description, SqlType.INTERVAL_DAY_TIME, null, placeholder.index());
+            return new CommandArgument(description, SqlType.INTERVAL, null, placeholder.index());
         }
-        if (node instanceof Cast interval && IntervalParser.isLiteral(interval)) {
-            org.tarndb.planner.expr.Literal value = IntervalParser.bind(interval);
-            return new CommandArgument(
-                    description, SqlType.INTERVAL_DAY_TIME, micros(description, value.type(), value.value()), -1);
+        if (node instanceof Cast cast && cast.operand() instanceof Literal.StringLiteral text) { SqlType type = TypeNames.toSqlType(cast.type());
+return new CommandArgument(description, SqlType.INTERVAL, micros(description, type, type.parse(text.value(), ZoneOffset.UTC)), -1);
         }
         throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, description + " must be an interval or a parameter")
                 .withHint("Write a period as INTERVAL '7' DAY and a version count as RETAIN 10 VERSIONS.");
@@ -141,12 +142,13 @@ record CommandArgument(
         if (value == null || from == null) {
             throw invalid(description, "must be an interval, not NULL");
         }
-        if (from.kind() == TypeKind.INTERVAL_YEAR_MONTH) {
+        Interval interval = (Interval) Objects.requireNonNull(Casts.cast(value, from, SqlType.INTERVAL));
+        if (interval.months() != 0) {
             throw invalid(description, "cannot be specified in months or years")
                     .withHint("Use a fixed-length interval, such as INTERVAL '30' DAY.");
         }
-        Object micros = Casts.cast(value, from, SqlType.INTERVAL_DAY_TIME);
-        if (!(micros instanceof Long length) || length < 0) {
+        long length = interval.toMicros();
+        if (length < 0) {
             throw invalid(description, "must not be negative");
         }
         return length;

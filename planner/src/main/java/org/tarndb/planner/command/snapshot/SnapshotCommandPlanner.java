@@ -3,9 +3,7 @@ package org.tarndb.planner.command.snapshot;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +39,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
@@ -158,18 +157,16 @@ public final class SnapshotCommandPlanner {
             ZoneId zone = session.context().session().zone();
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (SnapshotInfo info : Snapshots.provider().list(session.context().snapshotCall(), location)) {
-                rows.add(snapshotRow(info, zone));
+                rows.add(snapshotRow(info));
             }
             return new ListRows(SHOW_SNAPSHOTS_COLUMNS, rows);
         });
     }
 
-    private static @Nullable Object[] snapshotRow(SnapshotInfo info, ZoneId zone) {
-        OffsetDateTime published =
-                info.published().truncatedTo(ChronoUnit.MICROS).atZone(zone).toOffsetDateTime();
+    private static @Nullable Object[] snapshotRow(SnapshotInfo info) {
         return new @Nullable Object[] {
             info.version(),
-            published,
+            DateTimes.toMicros(info.published()),
             info.csn(),
             info.publicationId(),
             info.files(),

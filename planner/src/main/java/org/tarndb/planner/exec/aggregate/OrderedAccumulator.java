@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.math.BigDecimal;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,6 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /**
  * The accumulator for LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC and MODE, which must buffer and sort all values of a
@@ -61,10 +61,7 @@ final class OrderedAccumulator extends Accumulator {
         }
         @Nullable Object[] arguments = read(vectors, 0, argumentTypes.size(), position);
         @Nullable Object[] keys = read(vectors, argumentTypes.size(), vectors.length, position);
-        long bytes = HeapSize.of(arguments) + HeapSize.of(keys);
-        for (Object argument : arguments) {
-            bytes += HeapSize.of(argument);
-        }
+        long bytes = HeapSize.ofRow(argumentTypes, arguments) + 32L * keys.length;
         memory.reserve(bytes, NAME);
         reservedBytes += bytes;
         List<Entry> entries = groups[group];
@@ -134,7 +131,7 @@ final class OrderedAccumulator extends Accumulator {
             } else if (entry != entries.get(0)) {
                 text.append(',');
             }
-            text.append(Values.print(argumentTypes.get(0), entry.arguments[0]));
+            text.append(argumentTypes.get(0).format(entry.arguments[0], ZoneOffset.UTC));
         }
         return text.toString();
     }

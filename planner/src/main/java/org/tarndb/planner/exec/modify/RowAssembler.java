@@ -67,8 +67,8 @@ public final class RowAssembler {
     private static boolean fits(Object value, SqlType from, SqlType to) {
         return from.kind() == to.kind()
                 && switch (to.kind()) {
-                    case BOOLEAN, TINYINT, SMALLINT, INTEGER, BIGINT, DOUBLE_PRECISION, REAL, DATE, UUID -> true;
-                    case VARCHAR ->
+                    case BOOLEAN, SMALLINT, INTEGER, BIGINT, DOUBLE_PRECISION, REAL, DATE, UUID -> true;
+                    case VARCHAR, TEXT ->
                         to.precision() == SqlType.UNSPECIFIED || ((String) value).length() <= to.precision();
                     default -> false;
                 };

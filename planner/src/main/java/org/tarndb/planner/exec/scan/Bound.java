@@ -11,7 +11,6 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /**
  * One end of an interval of key values.
@@ -61,7 +60,7 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         }
         Object low = Objects.requireNonNull(lower.value());
         Object high = Objects.requireNonNull(upper.value());
-        boolean singleValue = lower.inclusive() && upper.inclusive() && Values.compare(low, high) == 0;
+        boolean singleValue = lower.inclusive() && upper.inclusive() && part.compare(low, high) == 0;
         return singleValue ? low : null;
     }
 
@@ -70,9 +69,7 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
         if (isExact(part)) {
             return fromUnits(part, firstMatchingUnit(part, from, value, inclusive), true);
         }
-        if (part.kind() == TypeKind.CHAR) {
-            return ofPadded(part.precision(), (String) value, inclusive, true);
-        }
+
         return at(convertInexact(part, value), inclusive);
     }
 
@@ -82,15 +79,13 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
             BigInteger firstAbove = firstMatchingUnit(part, from, value, !inclusive);
             return fromUnits(part, firstAbove.subtract(BigInteger.ONE), false);
         }
-        if (part.kind() == TypeKind.CHAR) {
-            return ofPadded(part.precision(), (String) value, inclusive, false);
-        }
+
         return at(convertInexact(part, value), inclusive);
     }
 
     private static boolean isExact(SqlType part) {
         return part.kind().isInteger()
-                || part.kind() == TypeKind.DECIMAL
+                || (part.kind() == TypeKind.DECIMAL && part.precision() != SqlType.UNSPECIFIED)
                 || part.kind() == TypeKind.DATE
                 || part.kind() == TypeKind.TIMESTAMP;
     }
@@ -117,13 +112,16 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
                 ? BigDecimal.valueOf(integer)
                 : value instanceof Double real ? new BigDecimal(real) : (BigDecimal) value;
         if (part.kind() == TypeKind.DATE && from.kind() == TypeKind.TIMESTAMP) {
+            if (!DateTimes.isFinite((Long) value)) {
+                return BigDecimal.valueOf(DateTimes.timestampToDate((Long) value));
+            }
             BigInteger[] days = number.toBigInteger().divideAndRemainder(BigInteger.valueOf(DateTimes.MICROS_PER_DAY));
             // The caller rounds to whole days, so only the sign of the remainder matters.
             return new BigDecimal(days[0])
                     .add(new BigDecimal(BigInteger.valueOf(days[1].signum()), 0).movePointLeft(1));
         }
         if (part.kind() == TypeKind.TIMESTAMP && from.kind() == TypeKind.DATE) {
-            return number.multiply(BigDecimal.valueOf(DateTimes.MICROS_PER_DAY));
+            return BigDecimal.valueOf(DateTimes.dateToTimestamp((Long) value));
         }
         return part.kind() == TypeKind.DECIMAL ? number.movePointRight(part.scale()) : number;
     }
@@ -155,24 +153,9 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
     }
 
     private static Object convertInexact(SqlType part, Object value) {
+        if (part.kind() == TypeKind.DECIMAL && value instanceof Long integer) {
+            return BigDecimal.valueOf(integer);
+        }
         return part.kind().isApproximate() ? (Object) ((Number) value).doubleValue() : value;
-    }
-
-    /**
-     * Returns a bound for a CHAR(n) key. CHAR values compare as if padded with spaces, so a longer value is truncated
-     * to n characters, and the truncated part determines whether the bound is inclusive.
-     */
-    private static Bound ofPadded(int length, String value, boolean inclusive, boolean lower) {
-        int valueLength = value.codePointCount(0, value.length());
-        if (valueLength <= length) {
-            return at(value + " ".repeat(length - valueLength), inclusive);
-        }
-        int prefixEnd = value.offsetByCodePoints(0, length);
-        int tailOrder = 0;
-        for (int i = prefixEnd; i < value.length() && tailOrder == 0; i++) {
-            tailOrder = Character.compare(value.charAt(i), ' ');
-        }
-        boolean includesPrefix = tailOrder == 0 ? inclusive : lower == (tailOrder < 0);
-        return at(value.substring(0, prefixEnd), includesPrefix);
     }
 }

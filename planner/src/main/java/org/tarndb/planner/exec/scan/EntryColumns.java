@@ -3,7 +3,6 @@ package org.tarndb.planner.exec.scan;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyReader;
 
 /** Utilities for locating table columns in index entries, for index-only scans. */
 public final class EntryColumns {
@@ -36,7 +35,7 @@ public final class EntryColumns {
         if (included >= 0) {
             return new Source(Section.INCLUDED, included);
         }
-        if (!KeyReader.isLossless(table.columns().get(column).type())) {
+        if (!table.columns().get(column).type().hasLosslessKey()) {
             return null;
         }
         for (int part = 0; part < index.columns().size(); part++) {

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -83,13 +84,15 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
         TypeKind from = value.kind();
         return switch (part.kind()) {
             // Exact and approximate numbers are compared as doubles, which can make distinct exact keys equal.
-            case TINYINT, SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
+            case SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
             case REAL, DOUBLE_PRECISION -> from.isNumeric();
-            case CHAR -> from.isCharacter();
-            case BINARY, VARBINARY -> from.isBinary();
+            case CHAR -> from == TypeKind.CHAR || from == TypeKind.VARCHAR;
+            // The elements of a search value are not rounded to the scale of the key.
+            case ARRAY ->
+                Casts.isIdentity(value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());
             case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
-            case NULL -> false;
-            default -> from == part.kind();
+            case UNKNOWN -> false;
+            default -> Casts.isIdentity(value, part.unconstrained());
         };
     }
 

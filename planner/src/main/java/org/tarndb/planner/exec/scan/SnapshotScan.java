@@ -12,7 +12,6 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotTable;
@@ -170,23 +169,23 @@ public record SnapshotScan(
             upper = upper == null ? high : widest(upper, high, 1);
         }
 
-        private static boolean isEmpty(Bound low, Bound high) {
+        private boolean isEmpty(Bound low, Bound high) {
             if (low.kind() == Bound.Kind.EMPTY || high.kind() == Bound.Kind.EMPTY) {
                 return true;
             }
             if (low.value() == null || high.value() == null) {
                 return false;
             }
-            int order = Values.compare(low.value(), high.value());
+            int order = type.compare(low.value(), high.value());
             return order > 0 || (order == 0 && !(low.inclusive() && high.inclusive()));
         }
 
         /** Returns the less restrictive bound. {@code side} is -1 for lower bounds and 1 for upper bounds. */
-        private static Bound widest(Bound a, Bound b, int side) {
+        private Bound widest(Bound a, Bound b, int side) {
             if (a.value() == null || b.value() == null) {
                 return Bound.OPEN;
             }
-            int order = Values.compare(a.value(), b.value()) * side;
+            int order = type.compare(a.value(), b.value()) * side;
             if (order == 0) {
                 return a.inclusive() ? a : b;
             }

@@ -90,7 +90,9 @@ final class SnapshotScanOperator implements Operator {
                     .withHint("Publish the table again.");
         }
         destination.set(position, value);
-        return destination.representation() == Representation.OBJECT ? HeapSize.of(value) : Long.BYTES;
+        return destination.representation() == Representation.OBJECT
+                ? HeapSize.of(columns.get(column).type(), value)
+                : Long.BYTES;
     }
 
     private void reserve(long bytes) {

@@ -20,7 +20,7 @@ public final class TableColumns {
     public static SqlType type(TableDef table, int column) {
         return column == UNUSED
                 ? SqlType.BOOLEAN
-                : column < 0 ? SqlType.VARBINARY : table.columns().get(column).type();
+                : column < 0 ? SqlType.BYTEA : table.columns().get(column).type();
     }
 
     static List<SqlType> types(TableDef table, List<Integer> columns) {

@@ -7,8 +7,8 @@ import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Values;
 
 /** A comparator of rows by a list of sort keys. */
 public final class RowComparator {
@@ -50,7 +50,7 @@ public final class RowComparator {
             return Long.compare(x.values()[positionA], ((LongVector) b).values()[positionB]);
         }
         if (a instanceof DoubleVector x) {
-            return Values.compareDoubles(x.values()[positionA], ((DoubleVector) b).values()[positionB]);
+            return Numbers.compareDoubles(x.values()[positionA], ((DoubleVector) b).values()[positionB]);
         }
         Object left = Objects.requireNonNull(a.get(positionA));
         Object right = Objects.requireNonNull(b.get(positionB));

@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.sort;
 
 import java.math.BigDecimal;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -10,8 +9,6 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.type.Values;
 
 /** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
 public final class RowSorter {
@@ -131,7 +128,7 @@ public final class RowSorter {
             }
             Object value = vector.get(position);
             if (value instanceof String text) {
-                return ofText(text, type.kind() == TypeKind.CHAR ? ' ' : 0);
+                return ofText((String) type.hashKey(text));
             }
             if (value instanceof BigDecimal decimal) {
                 return ofDouble(decimal.doubleValue());
@@ -142,9 +139,7 @@ public final class RowSorter {
             if (value instanceof UUID uuid) {
                 return uuid.getMostSignificantBits() ^ Long.MIN_VALUE;
             }
-            if (value instanceof OffsetDateTime dateTime) {
-                return Values.toMicros(dateTime.toInstant());
-            }
+
             return Boolean.TRUE.equals(value) ? 1 : 0;
         }
 
@@ -154,10 +149,10 @@ public final class RowSorter {
             return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
         }
 
-        private static long ofText(String text, int filler) {
+        private static long ofText(String text) {
             long prefix = 0;
             for (int i = 0; i < CHARS; i++) {
-                prefix = prefix << 16 | (i < text.length() ? codePointOrder(text.charAt(i)) : filler);
+                prefix = prefix << 16 | (i < text.length() ? codePointOrder(text.charAt(i)) : 0);
             }
             return prefix ^ Long.MIN_VALUE;
         }

@@ -194,7 +194,7 @@ public record TopN(
             for (int c = 0; c < heapRows.length; c++) {
                 heapRows[c].replace(slot, batch.column(c), position);
                 if (heapRows[c].representation() == Representation.OBJECT) {
-                    bytes += HeapSize.of(heapRows[c].get(slot));
+                    bytes += HeapSize.of(types.get(c), heapRows[c].get(slot));
                 }
             }
             reserve(bytes - objectBytes[slot]);

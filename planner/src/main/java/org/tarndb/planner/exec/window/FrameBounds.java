@@ -184,7 +184,7 @@ final class FrameBounds {
             if (key.kind().isApproximate() || offset.kind().isApproximate()) {
                 return SqlType.DOUBLE;
             }
-            if (key.kind() == TypeKind.DATE && offset.kind() == TypeKind.INTERVAL_DAY_TIME) {
+            if (key.kind() == TypeKind.DATE && offset.kind() == TypeKind.INTERVAL) {
                 return SqlType.TIMESTAMP;
             }
             if (key.kind().isNumeric()) {

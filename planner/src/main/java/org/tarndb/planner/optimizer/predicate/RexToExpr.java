@@ -92,11 +92,10 @@ public final class RexToExpr {
         }
         return switch (type.kind()) {
             case BOOLEAN -> new Literal(type, RexLiteral.booleanValue(literal));
-            case TINYINT, SMALLINT, INTEGER, BIGINT ->
-                new Literal(type, decimal(literal).longValueExact());
+            case SMALLINT, INTEGER, BIGINT -> new Literal(type, decimal(literal).longValueExact());
             case DECIMAL -> new Literal(type, decimal(literal).setScale(type.scale()));
             case REAL, DOUBLE_PRECISION -> new Literal(type, decimal(literal).doubleValue());
-            case CHAR, VARCHAR -> new Literal(type, RexLiteral.stringValue(literal));
+            case CHAR, VARCHAR, TEXT -> new Literal(type, RexLiteral.stringValue(literal));
             default -> throw unsupported("a literal of type " + type);
         };
     }

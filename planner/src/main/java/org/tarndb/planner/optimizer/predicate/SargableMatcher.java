@@ -16,6 +16,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -199,7 +200,7 @@ final class SargableMatcher {
         }
         Target target = target(call.getOperands().get(0));
         if (target == null
-                || target.type.kind() != TypeKind.VARCHAR
+                || !Casts.isIdentity(target.type, SqlType.TEXT)
                 || RexFields.usesInput(call.getOperands().get(1))
                 || !(new RexToExpr(scope).convert(call.getOperands().get(1)) instanceof Literal pattern)
                 || !(pattern.value() instanceof String text)) {

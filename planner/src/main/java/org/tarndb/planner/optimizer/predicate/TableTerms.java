@@ -108,7 +108,7 @@ public final class TableTerms {
         return type.equals(keyType)
                 || (type.kind() == keyType.kind()
                         && switch (type.kind()) {
-                            case CHAR, BINARY, DECIMAL -> false;
+                            case CHAR, DECIMAL, ARRAY -> false;
                             default -> true;
                         });
     }
@@ -134,7 +134,7 @@ public final class TableTerms {
         if (term < columns.size()) {
             return columns.get(term);
         }
-        return types.getOrDefault(term, SqlType.VARBINARY); // The hidden fields are VARBINARY.
+        return types.getOrDefault(term, SqlType.BYTEA); // The hidden fields are VARBINARY.
     }
 
     /**

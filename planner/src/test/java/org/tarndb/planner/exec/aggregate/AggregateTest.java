@@ -63,7 +63,7 @@ class AggregateTest {
     })
     void ignoresNullsAndHandlesEmptyInput(
             AggregateFunction function, TypeKind kind, String expectedForEmpty, String expectedForThreeAndFour) {
-        SqlType type = new SqlType(kind, SqlType.UNSPECIFIED, 0);
+        SqlType type = SqlType.of(kind, SqlType.UNSPECIFIED, 0);
         AggregateCall call = call(function, type);
         assertEquals(
                 expectedForEmpty,

@@ -11,7 +11,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -27,7 +26,6 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.Values;
 
 /** Tests that DuckDB reads the published Parquet files. DuckDB needs a native library, so this is an interop test. */
 @Tag("interop")
@@ -50,7 +48,7 @@ class DuckDbTest {
             case DECIMAL ->
                 "DECIMAL(" + column.sqlType().precision() + ","
                         + column.sqlType().scale() + ")";
-            case STRING, DECIMAL_TEXT -> "VARCHAR";
+            case STRING, FORMATTED -> "VARCHAR";
             case BINARY -> "BLOB";
             case DATE -> "DATE";
             case TIME -> "TIME";
@@ -64,7 +62,7 @@ class DuckDbTest {
     private static String exact(FileColumn column) {
         String name = '"' + column.name() + '"';
         return switch (column.fileType()) {
-            case STRING, DECIMAL_TEXT -> "hex(encode(" + name + "))";
+            case STRING, FORMATTED -> "hex(encode(" + name + "))";
             case BINARY -> "hex(" + name + ")";
             case DATE -> "(" + name + " - DATE '1970-01-01')::VARCHAR";
             case TIME, TIMESTAMP, INSTANT -> "epoch_us(" + name + ")::VARCHAR";
@@ -79,11 +77,10 @@ class DuckDbTest {
         }
         return switch (column.fileType()) {
             case STRING -> hex(((String) value).getBytes(StandardCharsets.UTF_8));
-            case DECIMAL_TEXT -> hex(((BigDecimal) value).toPlainString().getBytes(StandardCharsets.US_ASCII));
+            case FORMATTED -> hex(column.format(value).getBytes(StandardCharsets.UTF_8));
             case BINARY -> hex((byte[]) value);
             case DECIMAL -> ((BigDecimal) value).toPlainString();
-            case TIME -> String.valueOf((Long) value / 1000);
-            case INSTANT -> String.valueOf(Values.toMicros(((OffsetDateTime) value).toInstant()));
+
             default -> value.toString();
         };
     }
@@ -168,13 +165,13 @@ class DuckDbTest {
     void eachFileHoldsOneSortedPartition() throws SQLException {
         PublishedDirectory published = new PublishedDirectory(directory);
         published.fillWithAllTypes(500, new Random(2));
-        published.publish(new LayoutOptions("c1, truncate(64, c2)", "c5 DESC NULLS LAST"));
+        published.publish(new LayoutOptions("c1, truncate(16384, c2)", "c5 DESC NULLS LAST"));
         String files = "read_parquet('" + published.table()
                 + "/data/*-data.parquet', filename = true, file_row_number = true)";
         try (Connection connection = connect();
                 Statement statement = connection.createStatement()) {
             assertEquals(500, count(statement, "SELECT count(*) FROM " + files));
-            String truncated = "(\"c2\" - ((\"c2\"::INTEGER % 64) + 64) % 64)";
+            String truncated = "(\"c2\" - ((\"c2\"::INTEGER % 16384) + 16384) % 16384)";
             String partition = "coalesce(\"c1\"::VARCHAR, '-') || coalesce(" + truncated + "::VARCHAR, '-')";
             assertEquals(
                     0,

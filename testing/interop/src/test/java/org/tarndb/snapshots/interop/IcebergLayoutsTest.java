@@ -166,7 +166,7 @@ class IcebergLayoutsTest {
         List<String> first = IcebergRows.expected(published.database);
         TableDef table = TableAlterations.withoutColumn(published.database.table(1), 17);
         table = TableAlterations.withoutColumn(table, 3);
-        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("renamed", SqlType.TINYINT, true, null));
+        table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("renamed", SqlType.SMALLINT, true, null));
         published.database.define(table);
         published.publish(new LayoutOptions("renamed", null));
         assertRowsMatch("after dropping a partition column");

@@ -3,11 +3,9 @@ package org.tarndb.snapshots.interop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -18,13 +16,13 @@ import org.apache.iceberg.data.IcebergGenerics;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.io.CloseableIterable;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.schema.FileType;
+import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.Values;
+import org.tarndb.storage.type.DateTimes;
 
 /** Formats the actual and expected rows of Iceberg's generic reader for comparison. */
 final class IcebergRows {
@@ -62,27 +60,25 @@ final class IcebergRows {
             @Nullable Object[] values = rows.convert(cursor.key(), cursor.value());
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < values.length; i++) {
-                texts.add(text(generic(values[i], rows.schema().columns().get(i).fileType())));
+                texts.add(text(generic(values[i], rows.schema().columns().get(i))));
             }
             all.add(String.join("|", texts));
         }
         return all.stream().sorted().toList();
     }
 
-    private static @Nullable Object generic(@Nullable Object value, FileType type) {
+    private static @Nullable Object generic(@Nullable Object value, FileColumn column) {
         if (value == null) {
             return null;
         }
-        return switch (type) {
+        return switch (column.fileType()) {
             case INTEGER -> (int) (long) (Long) value;
             case FLOAT -> (float) (double) (Double) value;
-            case DECIMAL_TEXT -> ((BigDecimal) value).toPlainString();
+            case FORMATTED -> column.format(value);
             case DATE -> LocalDate.ofEpochDay((Long) value);
-            case TIME -> LocalTime.ofNanoOfDay((Long) value);
-            case TIMESTAMP -> Values.toLocalDateTime((Long) value);
-            case INSTANT ->
-                Values.toLocalDateTime(Values.toMicros(((OffsetDateTime) value).toInstant()))
-                        .atOffset(ZoneOffset.UTC);
+            case TIME -> LocalTime.ofNanoOfDay((Long) value * 1000);
+            case TIMESTAMP -> DateTimes.toLocalDateTime((Long) value);
+            case INSTANT -> DateTimes.toLocalDateTime((Long) value).atOffset(ZoneOffset.UTC);
             default -> value;
         };
     }

@@ -13,7 +13,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -34,7 +33,6 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.Values;
 
 /**
  * Reads published tables over HTTP with icebird, a JavaScript reader that shares no code with Iceberg Java.
@@ -160,11 +158,11 @@ class IcebirdTest {
             case INTEGER -> "number " + value;
             case BIGINT -> "bigint " + value;
             case STRING -> string((String) value);
-            case DECIMAL_TEXT -> string(((BigDecimal) value).toPlainString());
+            case FORMATTED -> string(column.format(value));
             case DATE -> "date " + (Long) value * 86_400_000L;
-            case TIME -> "bigint " + (Long) value / 1000;
-            case TIMESTAMP -> "date " + (Long) value / 1000;
-            case INSTANT -> "date " + Values.toMicros(((OffsetDateTime) value).toInstant()) / 1000;
+            case TIME -> "bigint " + value;
+            case TIMESTAMP, INSTANT -> "date " + (Long) value / 1000;
+
             case UUID -> "bytes " + HexFormat.of().formatHex(bytes((UUID) value));
             case FLOAT, DOUBLE, DECIMAL, BINARY -> throw new IllegalArgumentException("compared elsewhere");
         };

@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.type;
 
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
@@ -38,14 +38,32 @@ final class Utf8 {
     }
 
     private static void rejectLoneSurrogates(String text) {
+        int position = indexOfLoneSurrogate(text);
+        if (position >= 0) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "invalid Unicode string: unpaired surrogate at position " + position);
+        }
+    }
+
+    /** Returns the encoded length in bytes. */
+    static int length(String text) {
+        int length = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            length += c < 0x80 ? 1 : c < 0x800 || Character.isSurrogate(c) ? 2 : 3;
+        }
+        return length;
+    }
+
+    static int indexOfLoneSurrogate(String text) {
         for (int i = 0; i < text.length(); ) {
             int codePoint = text.codePointAt(i);
             if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "invalid Unicode string: unpaired surrogate at position " + i);
+                return i;
             }
             i += Character.charCount(codePoint);
         }
+        return -1;
     }
 }

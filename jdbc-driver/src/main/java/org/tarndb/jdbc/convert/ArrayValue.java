@@ -1,0 +1,159 @@
+package org.tarndb.jdbc.convert;
+
+import static java.lang.reflect.Array.newInstance;
+import static java.lang.reflect.Array.set;
+
+import java.lang.invoke.MethodType;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** A JDBC array whose elements are in memory. */
+public final class ArrayValue implements Array {
+    /** The services of the connection that owns an array or a result. */
+    public interface Owner {
+        /** Returns the session time zone. */
+        ZoneId zone();
+
+        ResultSet newResultSet(Rows rows);
+    }
+
+    private final SqlType type;
+    private final List<@Nullable Object> elements;
+    private final Owner owner;
+    private boolean freed;
+
+    ArrayValue(SqlType type, Object value, Owner owner) {
+        this.type = type;
+        this.elements = SqlType.elements(value);
+        this.owner = owner;
+    }
+
+    /**
+     * Implements {@code Connection.createArrayOf}. The elements of a type that is not built in, such as an enum, remain
+     * text until a statement uses the array.
+     */
+    public static Array create(String typeName, @Nullable Object[] objects, Owner owner) throws SQLException {
+        try {
+            SqlType type = Objects.requireNonNullElse(BuiltinTypes.parse(typeName), SqlType.TEXT)
+                    .unconstrained();
+            return new ArrayValue(SqlType.array(type), JavaValues.elements(objects, type, owner.zone()), owner);
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
+        }
+    }
+
+    SqlValue toValue() throws SQLException {
+        return new SqlValue(type, slice(1, elements.size()));
+    }
+
+    private List<@Nullable Object> slice(long index, int count) throws SQLException {
+        if (freed) {
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "array has been freed");
+        }
+        if (index < 1 || index > elements.size() + 1L || count < 0) {
+            throw SqlErrors.of(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "cannot read " + count + " elements at index " + index + " of an array of length "
+                            + elements.size());
+        }
+        return elements.subList((int) index - 1, (int) Math.min(index - 1 + count, elements.size()));
+    }
+
+    /** Converts elements to a Java array with a component class, which may be primitive. */
+    Object toJavaArray(Class<?> component, long index, int count) throws SQLException {
+        List<@Nullable Object> values = slice(index, count);
+        ColumnReader reader = ColumnReader.of(type.element(), owner);
+        Class<?> boxed = MethodType.methodType(component).wrap().returnType();
+        Object array = newInstance(component, values.size());
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i) != null) {
+                set(array, i, reader.readAs(boxed, ListRows.ofValue(type.element(), values.get(i)), 0));
+            } else if (component.isPrimitive()) {
+                throw SqlErrors.of(ErrorCode.INVALID_CAST, "cannot convert a null array element to " + component);
+            }
+        }
+        return array;
+    }
+
+    @Override
+    public String getBaseTypeName() {
+        return type.element().shortName();
+    }
+
+    @Override
+    public int getBaseType() {
+        return JdbcTypes.typeCode(type.element().kind());
+    }
+
+    @Override
+    public Object getArray() throws SQLException {
+        return getArray(1, elements.size());
+    }
+
+    @Override
+    public Object getArray(Map<String, Class<?>> map) throws SQLException {
+        return getArray();
+    }
+
+    @Override
+    public Object getArray(long index, int count) throws SQLException {
+        TypeKind kind = type.element().kind();
+        return toJavaArray(kind == TypeKind.SMALLINT ? Short.class : JdbcTypes.javaClass(kind), index, count);
+    }
+
+    @Override
+    public Object getArray(long index, int count, Map<String, Class<?>> map) throws SQLException {
+        return getArray(index, count);
+    }
+
+    @Override
+    public ResultSet getResultSet() throws SQLException {
+        return getResultSet(1, elements.size());
+    }
+
+    @Override
+    public ResultSet getResultSet(Map<String, Class<?>> map) throws SQLException {
+        return getResultSet();
+    }
+
+    @Override
+    public ResultSet getResultSet(long index, int count) throws SQLException {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (Object element : slice(index, count)) {
+            rows.add(new @Nullable Object[] {index + rows.size(), element});
+        }
+        return owner.newResultSet(new ListRows(
+                List.of(ResultColumn.of("INDEX", SqlType.INTEGER), ResultColumn.of("VALUE", type.element())), rows));
+    }
+
+    @Override
+    public ResultSet getResultSet(long index, int count, Map<String, Class<?>> map) throws SQLException {
+        return getResultSet(index, count);
+    }
+
+    @Override
+    public void free() {
+        freed = true;
+    }
+
+    @Override
+    public String toString() {
+        return type.format(elements, owner.zone());
+    }
+}

@@ -1,0 +1,135 @@
+package org.tarndb.storage.type;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** A one-dimensional array type whose subscripts start at 1. */
+final class ArrayType extends NestedType {
+    /** A quoted or an unquoted element. Possessive quantifiers keep the matcher from recursing. */
+    private static final Pattern ELEMENT = Pattern.compile(
+            "\\G\\s*+(?:\"((?:[^\"\\\\]++|\\\\.)*+)\"|((?:\\s*+(?:[^\\s\"\\\\{},]++|\\\\.))++))\\s*+(,|}\\z)",
+            Pattern.DOTALL);
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(.)", Pattern.DOTALL);
+    private static final Pattern BOUNDS = Pattern.compile("(?:\\[[-+\\d:]+])++\\s*=");
+
+    private final SqlType element;
+
+    ArrayType(SqlType element) {
+        super(TypeKind.ARRAY);
+        if (element.kind() == TypeKind.ARRAY) {
+            throw multidimensional();
+        }
+        this.element = element;
+    }
+
+    @Override
+    public SqlType element() {
+        return element;
+    }
+
+    @Override
+    SqlType typeAt(int position) {
+        return element;
+    }
+
+    @Override
+    Stream<SqlType> children() {
+        return Stream.of(element);
+    }
+
+    @Override
+    Object identity() {
+        return element;
+    }
+
+    @Override
+    public SqlType unconstrained() {
+        return array(element.unconstrained());
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        String body = afterOpeningBrace(text.trim());
+        List<@Nullable Object> values = new ArrayList<>();
+        Matcher matcher = ELEMENT.matcher(body);
+        boolean more = !body.equals("}");
+        while (more) {
+            if (!matcher.find()) {
+                throw malformed(text);
+            }
+            String unquoted = matcher.group(2);
+            String content = ESCAPE.matcher(unquoted != null ? unquoted : matcher.group(1))
+                    .replaceAll("$1");
+            values.add("null".equalsIgnoreCase(unquoted) ? null : element.input(content, zone));
+            more = matcher.group(3).equals(",");
+        }
+        return values;
+    }
+
+    private static String afterOpeningBrace(String text) {
+        if (BOUNDS.matcher(text).lookingAt()) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "explicit array bounds are not supported");
+        }
+        if (!text.startsWith("{")) {
+            throw malformed(text).withDetail("Array value must start with \"{\".");
+        }
+        String body = text.substring(1).trim();
+        if (body.startsWith("{")) {
+            throw multidimensional();
+        }
+        return body;
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone) {
+        StringJoiner text = new StringJoiner(",", "{", "}");
+        for (Object item : elements(value)) {
+            text.add(item == null ? "NULL" : quote(element.format(item, zone)));
+        }
+        return text.toString();
+    }
+
+    private static String quote(String text) {
+        return text.equalsIgnoreCase("null") || needsQuotes(text, "{},\"\\")
+                ? '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
+                : text;
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return from.kind() == kind() && Casts.exists(from.element(), element);
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return other.kind() == kind() && Casts.isIdentity(other.element(), element);
+    }
+
+    @Override
+    public String shortName() {
+        return "_" + element.shortName();
+    }
+
+    @Override
+    public String toString() {
+        return element + "[]";
+    }
+
+    private static TarnException malformed(String text) {
+        return new TarnException(
+                ErrorCode.INVALID_TEXT_REPRESENTATION, "malformed array literal: " + Casts.quote(text));
+    }
+
+    private static TarnException multidimensional() {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "multidimensional arrays are not supported");
+    }
+}

@@ -1,0 +1,201 @@
+package org.tarndb.storage.type;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The names of the built-in types: those of PostgreSQL and the SQL standard, and those of {@code java.sql.Types}. */
+public final class BuiltinTypes {
+    /** The interval types. Files store positions in this list. */
+    static final List<String> INTERVAL_NAMES = List.of(
+            "interval",
+            "interval year",
+            "interval month",
+            "interval day",
+            "interval hour",
+            "interval minute",
+            "interval second",
+            "interval year to month",
+            "interval day to hour",
+            "interval day to minute",
+            "interval day to second",
+            "interval hour to minute",
+            "interval hour to second",
+            "interval minute to second");
+
+    private static final int MAX_CHAR_LENGTH = 10 << 20;
+    private static final int REAL_BITS = 24;
+    private static final int DOUBLE_BITS = 53;
+    private static final Map<String, TypeKind> KINDS = new HashMap<>();
+    private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("point|line|lseg|box|path|polygon|circle|tsvector|tsquery"
+                    + "|inet|cidr|macaddr8?|money|(sql)?xml|jsonpath|bit|bit varying|varbit|pg_lsn|[xct]id"
+                    + "|timetz|time with time zone|time_with_timezone|(int[48]|num|ts|tstz|date)(multi)?range"
+                    + "|reg(class|type|proc|procedure|config|namespace|role)");
+
+    static {
+        define(TypeKind.BOOLEAN);
+        define(TypeKind.SMALLINT, "tinyint");
+        define(TypeKind.INTEGER, "int");
+        define(TypeKind.BIGINT, "oid");
+        define(TypeKind.DECIMAL, "decimal", "dec");
+        define(TypeKind.REAL);
+        define(TypeKind.DOUBLE_PRECISION, "double", "float");
+        define(TypeKind.CHAR, "char", "nchar", "national char", "national character");
+        define(
+                TypeKind.VARCHAR,
+                "char varying",
+                "nvarchar",
+                "nchar varying",
+                "national char varying",
+                "national character varying");
+        define(
+                TypeKind.TEXT,
+                "name",
+                "string",
+                "longvarchar",
+                "longnvarchar",
+                "clob",
+                "nclob",
+                "char large object",
+                "character large object");
+        define(TypeKind.BYTEA, "binary", "varbinary", "binary varying", "longvarbinary", "blob", "binary large object");
+        define(TypeKind.DATE);
+        define(TypeKind.TIME);
+        define(TypeKind.TIMESTAMP);
+        define(TypeKind.TIMESTAMP_WITH_TIME_ZONE, "timestamp_with_timezone");
+        define(TypeKind.INTERVAL, INTERVAL_NAMES.toArray(String[]::new));
+        define(TypeKind.UUID);
+        define(TypeKind.JSON);
+        define(TypeKind.JSONB);
+    }
+
+    private BuiltinTypes() {}
+
+    private static void define(TypeKind kind, String... aliases) {
+        KINDS.put(kind.sqlName(), kind);
+        KINDS.put(kind.shortName(), kind);
+        for (String alias : aliases) {
+            KINDS.put(alias, kind);
+        }
+    }
+
+    /** Returns all names and aliases. */
+    public static Set<String> names() {
+        return Collections.unmodifiableSet(KINDS.keySet());
+    }
+
+    /** Returns the scalar types that a column can have, without modifiers. */
+    public static List<SqlType> all() {
+        return KINDS.values().stream().distinct().sorted().map(SqlType::of).toList();
+    }
+
+    /** Parses a type as {@link SqlType#toString} prints it, ignoring case. Otherwise behaves like {@link #find}. */
+    public static @Nullable SqlType parse(String text) {
+        if (text.endsWith("[]")) {
+            return arrayOf(parse(text.replace("[]", "")));
+        }
+        Matcher matcher = MODIFIERS.matcher(text.toLowerCase(Locale.ROOT));
+        List<Integer> modifiers = matcher.find()
+                ? Stream.of(matcher.group(1), matcher.group(2))
+                        .filter(Objects::nonNull)
+                        .map(Integer::valueOf)
+                        .toList()
+                : List.of();
+        return find(matcher.replaceFirst(""), modifiers);
+    }
+
+    /**
+     * Returns the type with a name, or null if there is none.
+     *
+     * @param name the name in lower case, with single spaces between its words
+     * @throws TarnException FEATURE_NOT_SUPPORTED for a PostgreSQL type that Tarn lacks; SYNTAX_ERROR or
+     *     INVALID_PARAMETER_VALUE for invalid modifiers
+     */
+    public static @Nullable SqlType find(String name, List<Integer> modifiers) {
+        if (name.startsWith("_") && KINDS.containsKey(name.substring(1))) {
+            return arrayOf(find(name.substring(1), modifiers));
+        }
+        TypeKind kind = KINDS.get(name);
+        if (kind == null) {
+            if (UNSUPPORTED.matcher(name).matches()) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "type " + name + " is not supported");
+            }
+            return null;
+        }
+        if (modifiers.isEmpty()) {
+            return SqlType.of(
+                    kind,
+                    kind == TypeKind.CHAR && !name.equals("bpchar") ? 1 : SqlType.UNSPECIFIED,
+                    intervalFields(name));
+        }
+        if (kind == TypeKind.DECIMAL) {
+            return numeric(modifiers);
+        }
+        SqlType type = modifiers.size() == 1 ? withPrecision(kind, name, modifiers.get(0)) : null;
+        if (type == null) {
+            throw new TarnException(ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for type \"" + name + "\"");
+        }
+        return type;
+    }
+
+    private static @Nullable SqlType arrayOf(@Nullable SqlType element) {
+        return element == null ? null : SqlType.array(element);
+    }
+
+    private static int intervalFields(String name) {
+        return Math.max(0, INTERVAL_NAMES.indexOf(name));
+    }
+
+    private static @Nullable SqlType withPrecision(TypeKind kind, String name, int precision) {
+        if (name.equals("float")) {
+            return checkRange("precision for type float", precision, 1, DOUBLE_BITS) <= REAL_BITS
+                    ? SqlType.REAL
+                    : SqlType.DOUBLE;
+        }
+        if (kind.hasFractionalSeconds()) {
+            int max = SqlType.MAX_TIME_PRECISION;
+            return SqlType.of(
+                    kind,
+                    checkRange("precision for type " + name, Math.min(precision, max), 0, max),
+                    intervalFields(name));
+        }
+        if (name.equals("text") || name.equals("bytea") || !(kind.isCharacter() || kind == TypeKind.BYTEA)) {
+            return null;
+        }
+        int length = checkRange(
+                "length for type " + name, precision, 1, kind == TypeKind.CHAR ? MAX_CHAR_LENGTH : SqlType.MAX_LENGTH);
+        return SqlType.of(kind == TypeKind.TEXT ? TypeKind.VARCHAR : kind, length, 0);
+    }
+
+    private static SqlType numeric(List<Integer> modifiers) {
+        checkRange("number of modifiers for type numeric", modifiers.size(), 1, 2);
+        int precision = checkRange("precision for type numeric", modifiers.get(0), 1, SqlType.MAX_DECIMAL_PRECISION);
+        int scale = modifiers.size() == 2 ? modifiers.get(1) : 0;
+        if (scale < 0 || scale > precision) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "a numeric scale that is negative or exceeds the precision is not supported");
+        }
+        return SqlType.decimal(precision, scale);
+    }
+
+    private static int checkRange(String subject, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, subject + " must be between " + min + " and " + max);
+        }
+        return value;
+    }
+}

@@ -1,0 +1,247 @@
+package org.tarndb.storage.type;
+
+import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
+import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
+import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
+import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
+
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** A single-use parser for dates and times. It follows appendix B.1 of the PostgreSQL manual, with DateStyle MDY. */
+final class DateTimeParser {
+    private static final int MAX_LENGTH = 200;
+    private static final int MAX_OFFSET_HOURS = 15;
+    private static final long NO_TIME = -1;
+
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
+    private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+)");
+    private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?");
+    private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{2,})(\\d\\d)(\\d\\d)");
+    private static final Pattern COMPACT_TIME = Pattern.compile("t?(\\d\\d)(\\d\\d)(\\d\\d(?:\\.\\d*)?)?(?!\\d)");
+    private static final Pattern DAY_OF_YEAR = Pattern.compile("(\\d{4})[-. ](\\d{3})(?!\\d)");
+    private static final Pattern JULIAN_DAY = Pattern.compile("j(\\d+)");
+    private static final Pattern OFFSET = Pattern.compile("([+-]) *(\\d\\d??)(?::?(\\d\\d)(?::(\\d\\d))?)?(?![\\d:])");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Pattern WORD = Pattern.compile("([ap]m(?![a-z])|[a-z][\\w/+:-]*)\\.?");
+
+    private final String text;
+    private final SqlType type;
+    private final String input;
+    private final Matcher token;
+    private int position;
+
+    /** The numeric date fields in input order. */
+    private final List<String> numbers = new ArrayList<>();
+
+    private @Nullable Month month;
+    private boolean yearFirst;
+    private boolean beforeChrist;
+    private long time = NO_TIME;
+    private @Nullable ZoneId zone;
+
+    DateTimeParser(String text, SqlType type) {
+        this.text = text;
+        this.type = type;
+        this.input = text.trim().toLowerCase(Locale.ROOT);
+        this.token = SEPARATOR.matcher(input);
+    }
+
+    long parse(ZoneId sessionZone) {
+        require(input.length() <= MAX_LENGTH);
+        try {
+            return switch (input) {
+                case "infinity", "+infinity" -> special(DateTimes.INFINITY);
+                case "-infinity" -> special(DateTimes.NEGATIVE_INFINITY);
+                case "epoch" -> special(0);
+                default -> parseFields(sessionZone);
+            };
+        } catch (DateTimeException | NumberFormatException e) {
+            throw fieldOutOfRange();
+        }
+    }
+
+    private long special(long timestamp) {
+        require(type.kind() != TypeKind.TIME);
+        return type.kind() == TypeKind.DATE ? DateTimes.timestampToDate(timestamp) : timestamp;
+    }
+
+    private long parseFields(ZoneId sessionZone) {
+        while (position < input.length()) {
+            if (!accept(SEPARATOR)) {
+                readField();
+            }
+        }
+        if (type.kind() == TypeKind.TIME) {
+            require(time != NO_TIME);
+            if (month != null || !numbers.isEmpty()) {
+                epochDay();
+            }
+            return time;
+        }
+        if (type.kind() == TypeKind.DATE) {
+            return epochDay();
+        }
+        long local = DateTimes.checkMicros(DateTimes.dateToTimestamp(epochDay()) + Math.max(time, 0));
+        return type.dependsOnZone() ? DateTimes.fromLocal(local, zone == null ? sessionZone : zone) : local;
+    }
+
+    private void readField() {
+        if (accept(DATE)) {
+            List.of(token.group(1), token.group(3), token.group(4)).forEach(this::addDateField);
+        } else if (accept(TIME) || ((hasDate() || type.kind() == TypeKind.TIME) && accept(COMPACT_TIME))) {
+            setTime(number(1), number(2), token.group(3) == null ? 0 : Double.parseDouble(token.group(3)));
+        } else if (accept(OFFSET)) {
+            readOffset();
+        } else if (accept(DAY_OF_YEAR)) {
+            setDate(LocalDate.ofYearDay(number(1), number(2)));
+        } else if (accept(JULIAN_DAY)) {
+            setDate(LocalDate.ofEpochDay(DateTimes.MIN_DAY + number(1)));
+        } else if (numbers.isEmpty() && accept(COMPACT_DATE)) {
+            yearFirst = true;
+            Collections.addAll(numbers, token.group(1), token.group(2), token.group(3));
+        } else if (accept(NUMBER)) {
+            numbers.add(token.group());
+        } else {
+            require(accept(WORD));
+            readWord(token.group(1));
+        }
+    }
+
+    private void readWord(String word) {
+        switch (word) {
+            case "ad", "at", "on", "t", "tues", "weds", "thur", "thurs" -> {}
+            case "bc" -> beforeChrist = true;
+            case "allballs" -> setTime(0, 0, 0);
+            case "am", "pm" -> {
+                require(time != NO_TIME);
+                if (time >= 13 * MICROS_PER_HOUR) {
+                    throw fieldOutOfRange();
+                }
+                time = time % (12 * MICROS_PER_HOUR) + (word.equals("pm") ? 12 * MICROS_PER_HOUR : 0);
+            }
+            case "now", "today", "tomorrow", "yesterday" ->
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "date/time value \"" + word + "\" is supported only as a whole literal")
+                        .withHint("Use CURRENT_DATE or CURRENT_TIMESTAMP.");
+            default -> {
+                if (findName(Month.values(), word) != null) {
+                    addDateField(word);
+                } else if (findName(DayOfWeek.values(), word) == null) {
+                    setZone(word.contains("/") ? DateTimes.zone(word) : TimeZones.find(word));
+                }
+            }
+        }
+    }
+
+    private static <E extends Enum<E>> @Nullable E findName(E[] constants, String word) {
+        for (E constant : constants) {
+            String name = constant.name().toLowerCase(Locale.ROOT);
+            if (name.equals(word) || (name.startsWith(word) && (word.length() == 3 || word.equals("sept")))) {
+                return constant;
+            }
+        }
+        return null;
+    }
+
+    private void addDateField(String field) {
+        if (Character.isDigit(field.charAt(0))) {
+            numbers.add(field);
+        } else {
+            require(month == null);
+            month = findName(Month.values(), field);
+            require(month != null);
+        }
+    }
+
+    private void setDate(LocalDate date) {
+        beforeChrist = date.getYear() <= 0;
+        Collections.addAll(
+                numbers,
+                DateTimes.pad(beforeChrist ? 1 - date.getYear() : date.getYear(), 4),
+                String.valueOf(date.getMonthValue()),
+                String.valueOf(date.getDayOfMonth()));
+    }
+
+    private void setTime(int hours, int minutes, double seconds) {
+        require(time == NO_TIME);
+        time = hours * MICROS_PER_HOUR + minutes * MICROS_PER_MINUTE + (long) Math.rint(seconds * MICROS_PER_SECOND);
+        if (minutes > 59 || seconds >= 61 || time > MICROS_PER_DAY) {
+            throw fieldOutOfRange();
+        }
+    }
+
+    private void readOffset() {
+        require(hasDate() || time != NO_TIME);
+        if (number(2) > MAX_OFFSET_HOURS || number(3) > 59 || number(4) > 59) {
+            throw new TarnException(
+                    ErrorCode.INVALID_TIME_ZONE_DISPLACEMENT,
+                    "time zone displacement out of range: " + Casts.quote(text));
+        }
+        int seconds = number(2) * 3600 + number(3) * 60 + number(4);
+        setZone(ZoneOffset.ofTotalSeconds(token.group(1).equals("-") ? -seconds : seconds));
+    }
+
+    private void setZone(@Nullable ZoneId found) {
+        require(zone == null && found != null);
+        zone = found;
+    }
+
+    private boolean hasDate() {
+        return numbers.size() == (month == null ? 3 : 2);
+    }
+
+    private long epochDay() {
+        require(hasDate());
+        String yearDigits = numbers.remove(yearFirst || numbers.get(0).length() > 2 ? 0 : numbers.size() - 1);
+        int year = Integer.parseInt(yearDigits);
+        if (yearDigits.length() <= 2 && !beforeChrist) {
+            year += year < 70 ? 2000 : 1900;
+        }
+        if (year == 0) {
+            throw fieldOutOfRange();
+        }
+        int monthNumber = month != null ? month.getValue() : Integer.parseInt(numbers.remove(0));
+        return DateTimes.checkDay(
+                LocalDate.of(beforeChrist ? 1 - year : year, monthNumber, Integer.parseInt(numbers.get(0)))
+                        .toEpochDay());
+    }
+
+    private boolean accept(Pattern pattern) {
+        boolean found =
+                token.usePattern(pattern).region(position, input.length()).lookingAt();
+        if (found) {
+            position = token.end();
+        }
+        return found;
+    }
+
+    private int number(int group) {
+        return token.group(group) == null ? 0 : Integer.parseInt(token.group(group));
+    }
+
+    private void require(boolean condition) {
+        if (!condition) {
+            throw type.invalidInput(text);
+        }
+    }
+
+    private TarnException fieldOutOfRange() {
+        return new TarnException(
+                ErrorCode.DATETIME_OVERFLOW, "date/time field value out of range: " + Casts.quote(text));
+    }
+}

@@ -1,0 +1,99 @@
+package org.tarndb.storage.type;
+
+import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+
+/** The DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE types. */
+final class DateTimeType extends LongType {
+    /** PostgreSQL rounds timestamps half away from its epoch, 2000-01-01. */
+    private static final long ROUNDING_ORIGIN = 10_957 * MICROS_PER_DAY;
+
+    DateTimeType(TypeKind kind, int precision) {
+        super(kind, precision, kind == TypeKind.DATE ? Integer.BYTES : Long.BYTES);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        return new DateTimeParser(text, this).parse(zone);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone) {
+        long number = (Long) value;
+        if (kind() == TypeKind.TIME) {
+            return DateTimes.formatTime(number);
+        }
+        if (!(kind() == TypeKind.DATE ? DateTimes.isFiniteDate(number) : DateTimes.isFinite(number))) {
+            return number < 0 ? "-infinity" : "infinity";
+        }
+        if (kind() == TypeKind.DATE) {
+            return formatDate(number, "");
+        }
+        long local = dependsOnZone() ? DateTimes.toLocal(number, zone) : number;
+        String time = " " + DateTimes.formatTime(Math.floorMod(local, MICROS_PER_DAY));
+        return formatDate(
+                DateTimes.timestampToDate(local), dependsOnZone() ? time + formatOffset(local - number) : time);
+    }
+
+    private static String formatDate(long epochDay, String time) {
+        LocalDate date = LocalDate.ofEpochDay(epochDay);
+        int year = date.getYear();
+        return DateTimes.pad(year > 0 ? year : 1 - year, 4) + "-" + DateTimes.pad(date.getMonthValue(), 2) + "-"
+                + DateTimes.pad(date.getDayOfMonth(), 2) + time + (year > 0 ? "" : " BC");
+    }
+
+    private static String formatOffset(long micros) {
+        String text = DateTimes.formatTime(micros);
+        while (text.endsWith(":00")) {
+            text = text.substring(0, text.lastIndexOf(':'));
+        }
+        return (micros < 0 ? "-" : "+") + text;
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return kind() == TypeKind.TIME
+                ? from.kind().hasFractionalSeconds()
+                : from.kind().isDateTime();
+    }
+
+    @Override
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        if (from.kind() == kind()) {
+            return value;
+        }
+        long local = switch (from.kind()) {
+            case DATE -> DateTimes.dateToTimestamp((Long) value);
+            case TIMESTAMP_WITH_TIME_ZONE -> DateTimes.toLocal((Long) value, zone);
+            case INTERVAL -> ((Interval) value).micros() % MICROS_PER_DAY;
+            default -> (Long) value;
+        };
+        return switch (kind()) {
+            case DATE -> DateTimes.timestampToDate(local);
+            case TIME -> Math.floorMod(DateTimes.checkMicros(local), MICROS_PER_DAY);
+            case TIMESTAMP_WITH_TIME_ZONE -> DateTimes.fromLocal(local, zone);
+            default -> local;
+        };
+    }
+
+    @Override
+    Object constrain(Object value, boolean truncate) {
+        if (precision() == UNSPECIFIED || !DateTimes.isFinite((Long) value)) {
+            return value;
+        }
+        long origin = kind() == TypeKind.TIME ? 0 : ROUNDING_ORIGIN;
+        return origin + DateTimes.round((Long) value - origin, precision());
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return other.kind() == kind() && (precision() == MAX_TIME_PRECISION || hasPrecisionOf(other));
+    }
+
+    @Override
+    public String toString() {
+        return kind().sqlName().replace(" with", precisionSuffix() + " with");
+    }
+}

@@ -1,0 +1,64 @@
+package org.tarndb.storage.type;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.ZoneId;
+
+/** The SMALLINT, INTEGER and BIGINT types. */
+final class IntegerType extends LongType {
+    IntegerType(TypeKind kind) {
+        super(
+                kind,
+                UNSPECIFIED,
+                switch (kind) {
+                    case SMALLINT -> Short.BYTES;
+                    case INTEGER -> Integer.BYTES;
+                    default -> Long.BYTES;
+                });
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        return round(Numbers.parse(text, this));
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return from.kind().isNumeric() || from.kind() == TypeKind.BOOLEAN;
+    }
+
+    @Override
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        if (value instanceof Long number) {
+            Numbers.checkRange(number, this);
+            return value;
+        }
+        if (value instanceof Double number) {
+            if (number.isNaN() || number < -0x1p63 || number >= 0x1p63) {
+                throw Numbers.outOfRange(value, this);
+            }
+            return Numbers.checkRange((long) Math.rint(number), this);
+        }
+        if (value instanceof Boolean bool) {
+            return bool ? 1L : 0L;
+        }
+        return round((BigDecimal) value);
+    }
+
+    private long round(BigDecimal value) {
+        try {
+            return Numbers.checkRange(
+                    Numbers.round(value, NUMERIC)
+                            .setScale(0, RoundingMode.HALF_UP)
+                            .longValueExact(),
+                    this);
+        } catch (ArithmeticException e) {
+            throw Numbers.outOfRange(value, this);
+        }
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return other.kind().isInteger() && other.width() <= width();
+    }
+}

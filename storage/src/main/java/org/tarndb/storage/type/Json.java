@@ -1,0 +1,132 @@
+package org.tarndb.storage.type;
+
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** An immutable JSONB value. Equality and {@code toString} are those of PostgreSQL's {@code jsonb}. */
+public sealed interface Json {
+    Json NULL = new JsonNull();
+
+    /**
+     * Parses JSON text. The last of several members with the same key wins.
+     *
+     * @throws TarnException INVALID_TEXT_REPRESENTATION if the text is malformed
+     */
+    static Json parse(String text) {
+        return JsonText.parse(text);
+    }
+
+    /** Returns the result of {@code jsonb_typeof}. */
+    String typeName();
+
+    /** An object, whose keys are ordered by their length in UTF-8 and then by code point. */
+    record JsonObject(SortedMap<String, Json> members) implements Json {
+        private static final Comparator<String> KEY_ORDER =
+                Comparator.comparingInt(Utf8::length).thenComparing(SqlType.TEXT::compare);
+
+        public JsonObject {
+            members = Collections.unmodifiableSortedMap(sort(members));
+        }
+
+        public static JsonObject of(Map<String, ? extends Json> members) {
+            return new JsonObject(sort(members));
+        }
+
+        private static SortedMap<String, Json> sort(Map<String, ? extends Json> members) {
+            SortedMap<String, Json> sorted = new TreeMap<>(KEY_ORDER);
+            sorted.putAll(members);
+            return sorted;
+        }
+
+        @Override
+        public String typeName() {
+            return "object";
+        }
+
+        @Override
+        public String toString() {
+            return JsonText.format(this);
+        }
+    }
+
+    record JsonArray(List<Json> elements) implements Json {
+        public JsonArray {
+            elements = List.copyOf(elements);
+        }
+
+        @Override
+        public String typeName() {
+            return "array";
+        }
+
+        @Override
+        public String toString() {
+            return JsonText.format(this);
+        }
+    }
+
+    record JsonString(String value) implements Json {
+        @Override
+        public String typeName() {
+            return "string";
+        }
+
+        @Override
+        public String toString() {
+            return JsonText.quote(value);
+        }
+    }
+
+    /** A number. It keeps its scale, which equality ignores. */
+    record JsonNumber(BigDecimal value) implements Json {
+        @Override
+        public String typeName() {
+            return "number";
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof JsonNumber that && value.compareTo(that.value) == 0;
+        }
+
+        @Override
+        public int hashCode() {
+            return value.stripTrailingZeros().hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return value.toPlainString();
+        }
+    }
+
+    record JsonBoolean(boolean value) implements Json {
+        @Override
+        public String typeName() {
+            return "boolean";
+        }
+
+        @Override
+        public String toString() {
+            return String.valueOf(value);
+        }
+    }
+
+    record JsonNull() implements Json {
+        @Override
+        public String typeName() {
+            return "null";
+        }
+
+        @Override
+        public String toString() {
+            return "null";
+        }
+    }
+}

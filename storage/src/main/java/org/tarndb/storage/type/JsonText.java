@@ -1,0 +1,199 @@
+package org.tarndb.storage.type;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Json.JsonArray;
+import org.tarndb.storage.type.Json.JsonBoolean;
+import org.tarndb.storage.type.Json.JsonNumber;
+import org.tarndb.storage.type.Json.JsonObject;
+import org.tarndb.storage.type.Json.JsonString;
+
+/** Parsing and formatting of JSON text (RFC 8259). */
+public final class JsonText {
+    /** The nesting limit, which keeps recursive operations within a thread's stack. */
+    private static final int MAX_DEPTH = 500;
+
+    private static final JsonFactory FACTORY = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(MAX_DEPTH)
+                    .maxNameLength(SqlType.MAX_LENGTH)
+                    .maxStringLength(SqlType.MAX_LENGTH)
+                    .maxNumberLength(SqlType.MAX_LENGTH)
+                    .build())
+            .build();
+
+    private JsonText() {}
+
+    /** Returns a JSON string literal with PostgreSQL's choice of escapes. */
+    public static String quote(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            int escape = "\"\\\b\f\n\r\t".indexOf(c);
+            if (escape >= 0) {
+                quoted.append('\\').append("\"\\bfnrt".charAt(escape));
+            } else if (c < ' ') {
+                quoted.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                quoted.append(c);
+            }
+        }
+        return quoted.append('"').toString();
+    }
+
+    /** Returns the keys of an object with the original text of their values, including duplicates. */
+    public static List<Map.Entry<String, String>> members(String objectText) {
+        return read(objectText, parser -> {
+            List<Map.Entry<String, String>> members = new ArrayList<>();
+            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                parser.nextToken();
+                members.add(Map.entry(key, sourceOfValue(parser, objectText)));
+            }
+            return members;
+        });
+    }
+
+    /** Returns the original text of each element of an array. */
+    public static List<String> elements(String arrayText) {
+        return read(arrayText, parser -> {
+            List<String> elements = new ArrayList<>();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                elements.add(sourceOfValue(parser, arrayText));
+            }
+            return elements;
+        });
+    }
+
+    private static String sourceOfValue(JsonParser parser, String text) throws IOException {
+        int start = (int) parser.currentTokenLocation().getCharOffset();
+        parser.skipChildren().finishToken();
+        return text.substring(start, (int) parser.currentLocation().getCharOffset());
+    }
+
+    static void validate(String text) {
+        read(text, JsonParser::skipChildren);
+    }
+
+    static Json parse(String text) {
+        return read(text, JsonText::readValue);
+    }
+
+    private static Json readValue(JsonParser parser) throws IOException {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                Map<String, Json> members = new HashMap<>();
+                for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                    parser.nextToken();
+                    members.put(checkString(key), readValue(parser));
+                }
+                yield JsonObject.of(members);
+            }
+            case START_ARRAY -> {
+                List<Json> elements = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    elements.add(readValue(parser));
+                }
+                yield new JsonArray(elements);
+            }
+            case VALUE_STRING -> new JsonString(checkString(parser.getText()));
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
+                new JsonNumber(Numbers.round(Numbers.parse(parser.getText(), SqlType.NUMERIC), SqlType.NUMERIC));
+            case VALUE_TRUE, VALUE_FALSE -> new JsonBoolean(parser.getBooleanValue());
+            default -> Json.NULL;
+        };
+    }
+
+    private static String checkString(String text) {
+        if (text.indexOf(0) >= 0) {
+            throw new TarnException(ErrorCode.UNTRANSLATABLE_CHARACTER, "unsupported Unicode escape sequence")
+                    .withDetail("A jsonb string cannot contain the character U+0000.");
+        }
+        if (Utf8.indexOfLoneSurrogate(text) >= 0) {
+            throw SqlType.JSON.invalidInput(text).withDetail("The string contains an unpaired Unicode surrogate.");
+        }
+        return text;
+    }
+
+    /** Formats a value. It enforces the limits of the parser, so that every stored value can be read again. */
+    static String format(Json value) {
+        StringBuilder text = new StringBuilder();
+        append(text, value, 0);
+        return text.toString();
+    }
+
+    private static void append(StringBuilder text, Json value, int depth) {
+        String separator = "";
+        if (value instanceof JsonObject object) {
+            checkDepth(depth);
+            text.append('{');
+            for (Map.Entry<String, Json> member : object.members().entrySet()) {
+                append(
+                        text.append(separator)
+                                .append(quote(checkString(member.getKey())))
+                                .append(": "),
+                        member.getValue(),
+                        depth + 1);
+                separator = ", ";
+            }
+            text.append('}');
+        } else if (value instanceof JsonArray array) {
+            checkDepth(depth);
+            text.append('[');
+            for (Json element : array.elements()) {
+                append(text.append(separator), element, depth + 1);
+                separator = ", ";
+            }
+            text.append(']');
+        } else {
+            text.append(value instanceof JsonString string ? quote(checkString(string.value())) : value);
+        }
+    }
+
+    static void checkDepth(int depth) {
+        if (depth >= MAX_DEPTH) {
+            throw tooDeep();
+        }
+    }
+
+    private static TarnException tooDeep() {
+        return new TarnException(
+                ErrorCode.STATEMENT_TOO_COMPLEX, "JSON value is nested more than " + MAX_DEPTH + " levels deep");
+    }
+
+    /** A reader of the value that starts at the parser's current token. */
+    @FunctionalInterface
+    private interface ValueReader<T> {
+        T read(JsonParser parser) throws IOException;
+    }
+
+    private static <T> T read(String text, ValueReader<T> reader) {
+        try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+            if (parser.nextToken() == null) {
+                throw SqlType.JSON.invalidInput(text);
+            }
+            T value = reader.read(parser);
+            if (parser.nextToken() != null) {
+                throw SqlType.JSON.invalidInput(text).withDetail("The input continues after the first value.");
+            }
+            return value;
+        } catch (StreamConstraintsException e) {
+            throw tooDeep();
+        } catch (IOException e) {
+            TarnException error = SqlType.JSON.invalidInput(text);
+            error.initCause(e);
+            throw error;
+        }
+    }
+}

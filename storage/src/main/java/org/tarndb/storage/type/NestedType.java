@@ -1,0 +1,164 @@
+package org.tarndb.storage.type;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A type whose values are lists of other values. Lists compare element by element, and NULL sorts last. */
+abstract class NestedType extends SqlType {
+    private static final int VALUE = 1;
+    private static final int NULL = 2;
+
+    NestedType(TypeKind kind) {
+        super(kind);
+    }
+
+    /** Returns the type of the element at a zero-based position. */
+    abstract SqlType typeAt(int position);
+
+    /** Returns the types that are nested in this one. */
+    abstract Stream<SqlType> children();
+
+    @FunctionalInterface
+    private interface ElementMapper {
+        @Nullable
+        Object apply(Object element, int position);
+    }
+
+    private static List<@Nullable Object> mapNonNull(Object value, ElementMapper mapper) {
+        List<@Nullable Object> result = new ArrayList<>(elements(value).size());
+        for (Object element : elements(value)) {
+            result.add(element == null ? null : mapper.apply(element, result.size()));
+        }
+        return result;
+    }
+
+    /** Returns whether the text of an element is empty, or contains white space or one of the special characters. */
+    static boolean needsQuotes(String text, String special) {
+        return text.isEmpty() || text.chars().anyMatch(c -> isSpace(c) || special.indexOf(c) >= 0);
+    }
+
+    static boolean isSpace(int c) {
+        return c == ' ' || (c >= '\t' && c <= '\r');
+    }
+
+    @Override
+    public final boolean dependsOnZone() {
+        return children().anyMatch(SqlType::dependsOnZone);
+    }
+
+    @Override
+    final Object convert(Object value, SqlType from, ZoneId zone) {
+        return mapNonNull(
+                value, (element, i) -> Casts.convert(element, ((NestedType) from).typeAt(i), typeAt(i), zone));
+    }
+
+    @Override
+    final Object constrain(Object value, boolean truncate) {
+        return mapNonNull(value, (element, i) -> typeAt(i).constrain(element, truncate));
+    }
+
+    @Override
+    public final boolean isComparable() {
+        return children().allMatch(SqlType::isComparable);
+    }
+
+    @Override
+    public final int compare(Object a, Object b) {
+        List<@Nullable Object> left = elements(a);
+        List<@Nullable Object> right = elements(b);
+        for (int i = 0; i < Math.min(left.size(), right.size()); i++) {
+            Object x = left.get(i);
+            Object y = right.get(i);
+            int order = x == null || y == null
+                    ? Boolean.compare(x == null, y == null)
+                    : typeAt(i).compare(x, y);
+            if (order != 0) {
+                return order;
+            }
+        }
+        return Integer.compare(left.size(), right.size());
+    }
+
+    @Override
+    public final Object hashKey(Object value) {
+        return mapNonNull(value, (element, i) -> typeAt(i).hashKey(element));
+    }
+
+    @Override
+    public final long heapBytes(Object value) {
+        List<@Nullable Object> elements = elements(value);
+        long bytes = 2 * OBJECT_BYTES;
+        for (int i = 0; i < elements.size(); i++) {
+            Object element = elements.get(i);
+            bytes += Long.BYTES + (element == null ? 0 : typeAt(i).heapBytes(element));
+        }
+        return bytes;
+    }
+
+    @Override
+    public final byte[] encode(Object value) {
+        return write(value, false);
+    }
+
+    @Override
+    public final Object decode(byte[] bytes, int from, int to) {
+        return read(ByteBuffer.wrap(bytes, from, to - from), false);
+    }
+
+    @Override
+    public final byte[] encodeKey(Object value) {
+        return write(value, true);
+    }
+
+    @Override
+    public final Object decodeKey(byte[] key) {
+        return read(ByteBuffer.wrap(key), true);
+    }
+
+    private byte[] write(Object value, boolean asKey) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        int position = 0;
+        for (Object element : elements(value)) {
+            SqlType type = typeAt(position++);
+            out.write(element == null ? NULL : VALUE);
+            if (element != null) {
+                byte[] bytes = asKey ? type.encodeKey(element) : type.encode(element);
+                if (type.width() > 0) {
+                    out.writeBytes(bytes);
+                } else {
+                    Encodings.writeDelimited(out, bytes);
+                }
+            }
+        }
+        return out.toByteArray();
+    }
+
+    private List<@Nullable Object> read(ByteBuffer in, boolean asKey) {
+        List<@Nullable Object> elements = new ArrayList<>();
+        while (in.hasRemaining()) {
+            elements.add(in.get() == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
+        }
+        return elements;
+    }
+
+    private static Object readElement(ByteBuffer in, SqlType type, boolean asKey) {
+        byte[] bytes;
+        if (type.width() > 0) {
+            bytes = new byte[asKey ? type.keyWidth() : type.width()];
+            in.get(bytes);
+        } else {
+            bytes = Encodings.readDelimited(in);
+        }
+        return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
+    }
+
+    @Override
+    public final boolean hasLosslessKey() {
+        return children().allMatch(SqlType::hasLosslessKey);
+    }
+}

@@ -1,0 +1,97 @@
+package org.tarndb.storage.type;
+
+import java.time.ZoneId;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The TEXT and VARCHAR types, and the base of other types that hold strings. Strings compare by code point. */
+class TextType extends SqlType {
+    TextType(TypeKind kind, int length) {
+        super(kind, length, 0);
+    }
+
+    @Override
+    Object input(String text, ZoneId zone) {
+        return text;
+    }
+
+    @Override
+    boolean canConvert(SqlType from) {
+        return true;
+    }
+
+    @Override
+    Object convert(Object value, SqlType from, ZoneId zone) {
+        if (from.kind() == TypeKind.CHAR && kind() != TypeKind.CHAR) {
+            return stripPadding((String) value);
+        }
+        return value instanceof Boolean ? value.toString() : from.format(value, zone);
+    }
+
+    @Override
+    Object constrain(Object value, boolean truncate) {
+        String text = (String) value;
+        if (precision() == UNSPECIFIED || text.length() <= precision()) {
+            return text;
+        }
+        int length = text.codePointCount(0, text.length());
+        int end = text.offsetByCodePoints(0, Math.min(length, precision()));
+        if (!truncate && stripPadding(text).length() > end) {
+            throw new TarnException(ErrorCode.STRING_TOO_LONG, "value too long for type " + this)
+                    .withDetail("The value " + Casts.quote(text) + " has " + length + " characters.");
+        }
+        return text.substring(0, end);
+    }
+
+    static String stripPadding(String text) {
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return text.substring(0, end);
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return (other.kind() == TypeKind.TEXT || other.kind() == TypeKind.VARCHAR) && hasPrecisionOf(other);
+    }
+
+    @Override
+    public int compare(Object left, Object right) {
+        String a = (String) left;
+        String b = (String) right;
+        int end = Math.min(a.length(), b.length());
+        for (int i = 0; i < end; i++) {
+            char x = a.charAt(i);
+            char y = b.charAt(i);
+            if (x != y) {
+                // Surrogates encode supplementary code points, which sort after all other characters.
+                int order = Boolean.compare(Character.isSurrogate(x), Character.isSurrogate(y));
+                return order != 0 ? order : Character.compare(x, y);
+            }
+        }
+        return Integer.compare(a.length(), b.length());
+    }
+
+    /** Counts one byte for each character of a Latin-1 string and otherwise two, as the JVM stores them. */
+    @Override
+    public final long heapBytes(Object value) {
+        String text = (String) value;
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xFF) {
+                return 2 * (OBJECT_BYTES + text.length());
+            }
+        }
+        return 2 * OBJECT_BYTES + text.length();
+    }
+
+    @Override
+    public final byte[] encode(Object value) {
+        return Utf8.encode((String) value);
+    }
+
+    @Override
+    public final Object decode(byte[] bytes, int from, int to) {
+        return Utf8.decode(bytes, from, to - from);
+    }
+}
