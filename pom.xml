@@ -39,6 +39,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <antlr.version>4.13.2</antlr.version>
+    <big-math.version>2.3.2</big-math.version>
+    <re2j.version>1.8</re2j.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-text.version>1.11.0</commons-text.version>
@@ -223,6 +225,16 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-text</artifactId>
         <version>${commons-text.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.obermuhlner</groupId>
+        <artifactId>big-math</artifactId>
+        <version>${big-math.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

@@ -12,8 +12,8 @@ import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.IsNull;
-import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.SpecialValue;
@@ -25,6 +25,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -121,12 +122,12 @@ public final class SimpleBinder {
 
     private static Function functionOf(String operator) {
         return switch (operator) {
-            case "+" -> Function.ADD;
-            case "-" -> Function.SUBTRACT;
-            case "*" -> Function.MULTIPLY;
-            case "/" -> Function.DIVIDE;
-            case "%" -> Function.MODULO;
-            default -> Function.CONCAT;
+            case "+" -> Intrinsic.ADD;
+            case "-" -> Intrinsic.SUBTRACT;
+            case "*" -> Intrinsic.MULTIPLY;
+            case "/" -> Intrinsic.DIVIDE;
+            case "%" -> Intrinsic.MODULO;
+            default -> null;
         };
     }
 
@@ -142,7 +143,7 @@ public final class SimpleBinder {
         if (bound == null || !bound.type().kind().isNumeric()) {
             return null;
         }
-        return Call.of(Function.NEGATE, bound.type(), bound);
+        return Call.of("-", bound);
     }
 
     private static @Nullable Expr special(SpecialValue node) {
@@ -150,13 +151,13 @@ public final class SimpleBinder {
             return null;
         }
         return switch (node.kind()) {
-            case CURRENT_DATE -> Call.of(Function.CURRENT_DATE, SqlType.DATE);
-            case CURRENT_TIMESTAMP -> Call.of(Function.CURRENT_TIMESTAMP, SqlType.TIMESTAMP_TZ);
-            case LOCALTIMESTAMP -> Call.of(Function.LOCALTIMESTAMP, SqlType.TIMESTAMP);
-            case LOCALTIME, CURRENT_TIME -> Call.of(Function.LOCALTIME, SqlType.TIME);
-            case CURRENT_USER, SESSION_USER -> Call.of(Function.CURRENT_USER, SqlType.VARCHAR);
-            case CURRENT_SCHEMA -> Call.of(Function.CURRENT_SCHEMA, SqlType.VARCHAR);
-            case CURRENT_CATALOG -> Call.of(Function.CURRENT_CATALOG, SqlType.VARCHAR);
+            case CURRENT_DATE -> Call.of("current_date");
+            case CURRENT_TIMESTAMP -> Call.of("current_timestamp");
+            case LOCALTIMESTAMP -> Call.of("localtimestamp");
+            case LOCALTIME, CURRENT_TIME -> Call.of("localtime");
+            case CURRENT_USER, SESSION_USER -> Call.of("current_user");
+            case CURRENT_SCHEMA -> Call.of("current_schema");
+            case CURRENT_CATALOG -> Call.of("current_catalog");
             case CURRENT_ROLE -> null;
         };
     }
@@ -183,11 +184,11 @@ public final class SimpleBinder {
         }
         if (node instanceof Not not) {
             Expr operand = bind(not.operand());
-            return operand != null && isBoolean(operand) ? Call.of(Function.NOT, SqlType.BOOLEAN, operand) : null;
+            return operand != null && isBoolean(operand) ? Call.of(Intrinsic.NOT, SqlType.BOOLEAN, operand) : null;
         }
         if (node instanceof IsNull isNull) {
             Expr operand = bind(isNull.operand());
-            Function function = isNull.negated() ? Function.IS_NOT_NULL : Function.IS_NULL;
+            Function function = isNull.negated() ? Intrinsic.IS_NOT_NULL : Intrinsic.IS_NULL;
             return operand == null ? null : Call.of(function, SqlType.BOOLEAN, operand);
         }
         if (node instanceof Between between && !between.symmetric()) {
@@ -213,13 +214,13 @@ public final class SimpleBinder {
     }
 
     private @Nullable Expr between(Between node) {
-        Expr low = comparison(Function.GREATER_OR_EQUAL, node.operand(), node.low());
-        Expr high = comparison(Function.LESS_OR_EQUAL, node.operand(), node.high());
+        Expr low = comparison(Intrinsic.GREATER_OR_EQUAL, node.operand(), node.low());
+        Expr high = comparison(Intrinsic.LESS_OR_EQUAL, node.operand(), node.high());
         if (low == null || high == null) {
             return null;
         }
         Expr both = Logical.and(List.of(low, high));
-        return node.negated() ? Call.of(Function.NOT, SqlType.BOOLEAN, both) : both;
+        return node.negated() ? Call.of(Intrinsic.NOT, SqlType.BOOLEAN, both) : both;
     }
 
     private @Nullable Expr comparison(Function function, Expression leftNode, Expression rightNode) {
@@ -250,12 +251,12 @@ public final class SimpleBinder {
 
     private static Function functionOf(Comparison node) {
         return switch (node.operator()) {
-            case EQUAL -> Function.EQUAL;
-            case NOT_EQUAL -> Function.NOT_EQUAL;
-            case LESS -> Function.LESS;
-            case LESS_OR_EQUAL -> Function.LESS_OR_EQUAL;
-            case GREATER -> Function.GREATER;
-            case GREATER_OR_EQUAL -> Function.GREATER_OR_EQUAL;
+            case EQUAL -> Intrinsic.EQUAL;
+            case NOT_EQUAL -> Intrinsic.NOT_EQUAL;
+            case LESS -> Intrinsic.LESS;
+            case LESS_OR_EQUAL -> Intrinsic.LESS_OR_EQUAL;
+            case GREATER -> Intrinsic.GREATER;
+            case GREATER_OR_EQUAL -> Intrinsic.GREATER_OR_EQUAL;
         };
     }
 
@@ -280,12 +281,12 @@ public final class SimpleBinder {
         }
         return switch (node.name().last().text().toLowerCase(Locale.ROOT)) {
             case "random_uuid", "gen_random_uuid" ->
-                arguments.isEmpty() ? Call.of(Function.RANDOM_UUID, SqlType.UUID) : null;
+                arguments.isEmpty() ? Call.of("random_uuid") : null;
             case "tarn_transaction_id" ->
-                arguments.isEmpty() ? Call.of(Function.TARN_TRANSACTION_ID, SqlType.VARCHAR) : null;
-            case "now" -> arguments.isEmpty() ? Call.of(Function.CURRENT_TIMESTAMP, SqlType.TIMESTAMP_TZ) : null;
-            case "upper" -> textFunction(Function.UPPER, arguments);
-            case "lower" -> textFunction(Function.LOWER, arguments);
+                arguments.isEmpty() ? Call.of("tarn_transaction_id") : null;
+            case "now" -> arguments.isEmpty() ? Call.of("current_timestamp") : null;
+            case "upper" -> textFunction(null, arguments);
+            case "lower" -> textFunction(null, arguments);
             case "coalesce" -> coalesce(arguments);
             default -> null;
         };

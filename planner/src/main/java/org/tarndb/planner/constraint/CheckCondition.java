@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.IsTruth;
@@ -28,7 +29,7 @@ public record CheckCondition(CompiledRowExpression expression) {
         BoundRowExpression simple = binder.bindSimpleCondition(node);
         BoundRowExpression notFalse = simple != null
                 ? new BoundRowExpression(
-                        Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
+                        Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
                 : binder.bindWithCalcite(new IsTruth(node, TruthValue.FALSE, true, node.position()));
         return new CheckCondition(notFalse.compile());
     }

@@ -104,7 +104,7 @@ public final class ExecutionContext implements EvaluationContext {
         return parameters;
     }
 
-    public Cancellation cancellation() {
+    @Override public Cancellation cancellation() {
         return cancellation;
     }
 

@@ -1,12 +1,13 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Decimals;
+import org.tarndb.planner.function.Intrinsic;
 import java.math.BigDecimal;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
-import org.tarndb.planner.function.NumberFunctions;
+import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.function.ScalarFunction;
-import org.tarndb.planner.function.TemporalArithmetic;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
@@ -16,71 +17,35 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * The compiler for {@code + - * / %}. It uses doubles if an operand or the result is approximate, BigDecimal if one is
- * DECIMAL, and longs otherwise. The result is rounded to the type of the call and checked for overflow.
+ * The compiler for {@code + - * / %}. The operands already have the representation of the result.
  */
 final class Arithmetic {
     private Arithmetic() {}
 
     static CompiledExpr compile(Call call) {
-        SqlType left = call.arguments().get(0).type();
-        SqlType right = call.arguments().get(1).type();
-        SqlType type = call.type();
-        if (left.kind() == TypeKind.UNKNOWN || right.kind() == TypeKind.UNKNOWN) {
-            return ExprCompiler.compile(Literal.ofNull(type));
-        }
-        if (!left.kind().isNumeric() || !right.kind().isNumeric()) {
-            return new FunctionEvaluator(call, TemporalArithmetic.find(call.function(), left, right, type));
-        }
-        if (left.kind().isApproximate()
-                || right.kind().isApproximate()
-                || type.kind().isApproximate()) {
-            return resultAs(call, SqlType.DOUBLE, DoubleArithmetic::new);
-        }
-        if (left.kind().isInteger() && right.kind().isInteger() && type.kind().isInteger()) {
-            return new LongArithmetic(call);
-        }
-        if (type.kind() == TypeKind.DECIMAL) {
-            return new FunctionEvaluator(call, decimal(call.function(), type));
-        }
-        return resultAs(call, SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, 20), wide -> {
-            return new FunctionEvaluator(wide, decimal(wide.function(), wide.type()));
-        });
-    }
+        return switch (call.type().representation()) {
+case LONG -> new LongArithmetic(call);
+case DOUBLE -> new DoubleArithmetic(call);
+default -> new FunctionEvaluator(call, decimal((Intrinsic) call.function()));
+}; }
 
-    /** Compiles a call with an intermediate result type, followed by a cast to its declared type. */
-    private static CompiledExpr resultAs(
-            Call call, SqlType type, java.util.function.Function<Call, CompiledExpr> compiler) {
-        if (call.type().equals(type)) {
-            return compiler.apply(call);
-        }
-        Call computed = new Call(call.function(), call.arguments(), type, call.nullable());
-        return new CastExpr.CastEvaluator(new CastExpr(computed, call.type()), compiler.apply(computed));
-    }
+private static ScalarFunction decimal(Intrinsic function) { return switch (function) {
+case ADD -> a -> a.decimal(0).add(a.decimal(1));
+case SUBTRACT -> a -> a.decimal(0).subtract(a.decimal(1));
+case MULTIPLY -> a -> Decimals.multiply(a.decimal(0), a.decimal(1));
+case DIVIDE -> a -> Decimals.divide(a.decimal(0), a.decimal(1));
+default -> a -> Decimals.remainder(a.decimal(0), a.decimal(1));
+}; }
 
-    private static ScalarFunction decimal(Function function, SqlType type) {
-        return ScalarFunction.of((a, b) -> {
-            BigDecimal x = NumberFunctions.toDecimal(a);
-            BigDecimal y = NumberFunctions.toDecimal(b);
-            return switch (function) {
-                case ADD -> Numbers.round(x.add(y), type);
-                case SUBTRACT -> Numbers.round(x.subtract(y), type);
-                case MULTIPLY -> Numbers.round(x.multiply(y), type);
-                case DIVIDE -> Numbers.round(NumberFunctions.divide(x, y, type.scale()), type);
-                default -> Numbers.round(NumberFunctions.remainder(x, y), type);
-            };
-        });
-    }
-
-    /** Integer arithmetic with overflow checks for the result type. */
+/** Integer arithmetic with overflow checks for the result type. */
     private static final class LongArithmetic extends CompiledExpr {
-        private final Function function;
+        private final Intrinsic function;
         private final CompiledExpr left;
         private final CompiledExpr right;
 
         LongArithmetic(Call call) {
             super(call);
-            this.function = call.function();
+            this.function = (Intrinsic) call.function();
             this.left = ExprCompiler.compile(call.arguments().get(0));
             this.right = ExprCompiler.compile(call.arguments().get(1));
         }
@@ -94,7 +59,7 @@ final class Arithmetic {
             try {
                 compute(input, a.values(), b.values(), result);
             } catch (ArithmeticException e) {
-                throw NumberFunctions.overflow(source().toString(), source().type());
+                throw ArithmeticErrors.overflow(source().toString(), source().type());
             }
             if (source().type().kind() != TypeKind.BIGINT) {
                 checkRange(input, result);
@@ -123,14 +88,14 @@ final class Arithmetic {
 
         private static long divide(long a, long b) {
             if (b == 0) {
-                throw NumberFunctions.divisionByZero();
+                throw ArithmeticErrors.divisionByZero();
             }
             return b == -1 ? Math.negateExact(a) : a / b;
         }
 
         private static long remainder(long a, long b) {
             if (b == 0) {
-                throw NumberFunctions.divisionByZero();
+                throw ArithmeticErrors.divisionByZero();
             }
             return b == -1 ? 0 : a % b;
         }
@@ -148,19 +113,19 @@ final class Arithmetic {
         }
     }
 
-    /** Floating-point arithmetic. Overflow and division by zero are errors. */
+    /** Floating-point arithmetic. Overflow, underflow and division by zero are errors. */
     private static final class DoubleArithmetic extends CompiledExpr {
-        private static final ComparisonType FORM = new ComparisonType(SqlType.DOUBLE);
+        private final boolean singlePrecision;
 
-        private final Function function;
+        private final Intrinsic function;
         private final CompiledExpr left;
         private final CompiledExpr right;
 
         DoubleArithmetic(Call call) {
             super(call);
-            this.function = call.function();
-            this.left = CoercionEvaluator.of(call.arguments().get(0), FORM);
-            this.right = CoercionEvaluator.of(call.arguments().get(1), FORM);
+            this.function = (Intrinsic) call.function();
+            this.singlePrecision = call.type().kind() == TypeKind.REAL;
+this.left = ExprCompiler.compile(call.arguments().get(0)); this.right = ExprCompiler.compile(call.arguments().get(1));
         }
 
         @Override
@@ -172,29 +137,14 @@ final class Arithmetic {
             int size = input.size();
             for (int row = 0; row < size; row++) {
                 int i = input.position(row);
-                double x = a.values()[i];
-                double y = b.values()[i];
-                double value = compute(x, y, !result.isNull(i));
-                result.values()[i] = value;
-                if (Double.isInfinite(value) && Double.isFinite(x) && Double.isFinite(y) && !result.isNull(i)) {
-                    throw NumberFunctions.overflow(source().toString(), source().type());
-                }
-            }
-            return result;
-        }
+                if (!result.isNull(i)) { result.values()[i] = compute(a.values()[i], b.values()[i]); } } return result; }
 
-        private double compute(double x, double y, boolean checked) {
-            return switch (function) {
-                case ADD -> x + y;
-                case SUBTRACT -> x - y;
-                case MULTIPLY -> x * y;
-                default -> {
-                    if (y == 0 && checked) {
-                        throw NumberFunctions.divisionByZero();
-                    }
-                    yield function == Function.DIVIDE ? x / y : x % y;
-                }
-            };
-        }
+private double compute(double x, double y) {
+double wide = switch (function) { case ADD -> x + y; case SUBTRACT -> x - y; case MULTIPLY -> x * y;
+default -> { if (y == 0 && !Double.isNaN(x)) { throw ArithmeticErrors.divisionByZero(); } yield x / y; } };
+double value = singlePrecision ? (float) wide : wide;
+boolean underflow = value == 0 && x != 0 && y != 0 && function != Intrinsic.ADD && function != Intrinsic.SUBTRACT;
+if ((underflow || Double.isInfinite(value)) && Double.isFinite(x) && Double.isFinite(y)) { throw ArithmeticErrors.overflow(source().toString(), source().type()); }
+return value; }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.vector.Batch;
@@ -8,12 +9,12 @@ import org.tarndb.planner.vector.ColumnVector;
 
 /** The evaluator for NOT, IS [NOT] NULL, IS [NOT] TRUE and IS [NOT] FALSE. */
 final class BooleanTestEvaluator extends CompiledExpr {
-    private final Function function;
+    private final Intrinsic function;
     private final CompiledExpr operand;
 
     BooleanTestEvaluator(Call call) {
         super(call);
-        this.function = call.function();
+        this.function = (Intrinsic) call.function();
         this.operand = ExprCompiler.compile(call.arguments().get(0));
     }
 
@@ -36,7 +37,7 @@ final class BooleanTestEvaluator extends CompiledExpr {
                 default -> !truth;
             };
         }
-        if (function == Function.NOT) {
+        if (function == Intrinsic.NOT) {
             copyNulls(input, operands, result);
         }
         return result;

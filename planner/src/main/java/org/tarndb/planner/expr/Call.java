@@ -1,46 +1,59 @@
 package org.tarndb.planner.expr;
 
-import java.util.List;
+import java.util.ArrayList;
 import java.util.stream.Collectors;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.Intrinsic;
+import java.util.List;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.type.SqlType;
+import java.util.stream.Stream;
+import org.tarndb.planner.function.Function;
 
 /** A function or operator applied to arguments. */
 public record Call(Function function, List<Expr> arguments, SqlType type, boolean nullable) implements Expr {
-    public Call {
-        arguments = List.copyOf(arguments);
-        if (arguments.size() < function.minArguments() || arguments.size() > function.maxArguments()) {
-            throw new IllegalArgumentException("wrong number of arguments for " + function + ": " + arguments.size());
-        }
-    }
+    public Call { arguments = List.copyOf(arguments); }
 
     /** Creates a call, deriving its nullability from the function and the arguments. */
     public static Call of(Function function, SqlType type, List<Expr> arguments) {
         boolean nullable = switch (function.nullPolicy()) {
             case NEVER_NULL -> false;
-            case NULLABLE -> true;
+            case NULLABLE, STRICT_NULLABLE -> true;
             case STRICT -> arguments.stream().anyMatch(Expr::nullable);
         };
         return new Call(function, arguments, type, nullable);
     }
 
-    public static Call of(Function function, SqlType type, Expr... arguments) {
-        return of(function, type, List.of(arguments));
+    public static Call of(Function function, SqlType type, Expr... arguments) { return of(function, type, List.of(arguments)); }
+
+    /** Creates a call to a resolved overload, adding casts and default arguments. */
+    public static Call of(ResolvedCall call, List<Expr> arguments) {
+        List<Expr> converted = new ArrayList<>();
+        for (Expr argument : arguments) {
+            SqlType type = call.argumentTypes().get(converted.size());
+            converted.add(argument.type().equals(type) ? argument : new CastExpr(argument, type));
+        }
+        for (ResolvedCall.Default omitted : call.defaults()) { converted.add(new Literal(omitted.type(), omitted.value())); }
+        List<Expr> ordered = new ArrayList<>(converted);
+for (int i = 0; i < call.positions().size(); i++) { ordered.set(call.positions().get(i), converted.get(i)); }
+return of(call.function(), call.resultType(), ordered);
+    }
+
+    /** Creates a call to the function or operator that {@link FunctionRegistry#resolve} chooses. */
+    public static Call of(String name, Expr... arguments) {
+        return of(FunctionRegistry.resolve(name, Stream.of(arguments).map(Expr::type).toList()), List.of(arguments));
     }
 
     @Override
     public String toString() {
-        String symbol = function.symbol();
-        if (symbol != null && arguments.size() == 2) {
-            return "(" + arguments.get(0) + " " + symbol + " " + arguments.get(1) + ")";
+        String name = function.sqlName();
+        if (function instanceof FunctionDefinition definition && !definition.isOperator()) {
+            return name + arguments.stream().map(Expr::toString).collect(Collectors.joining(", ", "(", ")"));
         }
-        return switch (function) {
-            case NOT -> "NOT " + arguments.get(0);
-            case NEGATE -> "-" + arguments.get(0);
-            case IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE ->
-                "(" + arguments.get(0) + " " + function.name().replace('_', ' ') + ")";
-            default ->
-                function.name() + arguments.stream().map(Expr::toString).collect(Collectors.joining(", ", "(", ")"));
-        };
+        Expr first = arguments.get(0);
+        if (arguments.size() == 2) { return "(" + first + " " + name + " " + arguments.get(1) + ")"; }
+        if (function == Intrinsic.NOT) { return "NOT " + first; }
+        return function instanceof Intrinsic ? "(" + first + " " + name + ")" : name + first;
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
@@ -27,7 +28,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         this.commonType = commonType;
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
-        this.accepted = acceptedOrderings(call.function());
+        this.accepted = acceptedOrderings((Intrinsic) call.function());
     }
 
     static CompiledExpr of(Call call) {
@@ -36,7 +37,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         return new ComparisonEvaluator(call, commonType);
     }
 
-    private static int acceptedOrderings(Function function) {
+    private static int acceptedOrderings(Intrinsic function) {
         return switch (function) {
             case EQUAL -> EQUAL;
             case NOT_EQUAL -> LESS | GREATER;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
@@ -19,7 +20,7 @@ final class DistinctEvaluator extends CompiledExpr {
         this.commonType = commonType;
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
-        this.whenDistinct = call.function() == Function.IS_DISTINCT_FROM;
+        this.whenDistinct = call.function() == Intrinsic.IS_DISTINCT_FROM;
     }
 
     static CompiledExpr of(Call call) {

@@ -1,12 +1,15 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ScalarFunction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function;
-import org.tarndb.planner.function.ScalarFunctions;
+
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
@@ -95,20 +98,13 @@ public final class ExprCompiler {
     }
 
     private static CompiledExpr compileCall(Call call) {
-        return switch (call.function()) {
+        if (call.function() instanceof FunctionDefinition definition) { return new FunctionEvaluator(call, definition.implementation(ScalarFunction.class)); }
+return switch ((Intrinsic) call.function()) {
             case NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE ->
                 new BooleanTestEvaluator(call);
             case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ComparisonEvaluator.of(call);
             case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctEvaluator.of(call);
-            case LIKE, ILIKE, SIMILAR_TO, REGEXP_LIKE, REGEXP_REPLACE, REGEXP_SUBSTR -> new PatternEvaluator(call);
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.compile(call);
-            default ->
-                new FunctionEvaluator(
-                        call,
-                        ScalarFunctions.resolve(
-                                call.function(),
-                                call.arguments().stream().map(Expr::type).toList(),
-                                call.type()));
         };
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.type.Casts;
+import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -101,10 +103,10 @@ public final class Exprs {
             return true;
         }
         if (expr instanceof CastExpr cast) {
-            return isZoned(cast) != isZoned(cast.operand());
+            return Casts.dependsOnZone(cast.operand().type(), cast.type());
         }
         if (expr instanceof Call call) {
-            return call.function().volatility() != Function.Volatility.IMMUTABLE || mixesZoned(valueArguments(call));
+            return call.function().volatility() != Function.Volatility.IMMUTABLE || (call.function() instanceof Intrinsic && mixesZoned(call.arguments()));
         }
         if (expr instanceof Case || expr instanceof Coalesce) {
             return children(expr).stream()
@@ -115,14 +117,7 @@ public final class Exprs {
         return expr instanceof InSet && mixesZoned(children(expr));
     }
 
-    /** Returns the arguments of a call, excluding a leading datetime field name. */
-    private static List<Expr> valueArguments(Call call) {
-        return switch (call.function()) {
-            case EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF ->
-                call.arguments().subList(1, call.arguments().size());
-            default -> call.arguments();
-        };
-    }
+    
 
     /** Returns whether a timestamp with time zone is mixed with a value that is converted using the session zone. */
     private static boolean mixesZoned(List<Expr> exprs) {

@@ -1,61 +1,85 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.vector.Batch;
+import java.math.BigDecimal;
+import org.tarndb.planner.vector.ColumnVector;
+import java.time.DateTimeException;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.planner.function.EvaluationContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.planner.function.ScalarFunction;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.planner.function.ConstantContext;
 
-/** An evaluator that calls a function once per row. A strict function is not called if an argument is NULL. */
+/**
+ * An evaluator that calls a function once per row. It skips NULL arguments of strict functions, checks the range of
+ * numeric results, and translates Java's overflow exceptions, so that implementations need not.
+ */
 final class FunctionEvaluator extends CompiledExpr {
-    private final List<CompiledExpr> arguments;
+    /** The limit for the total length of the strings in one result vector. */
+    private static final long MAX_BATCH_LENGTH = Runtime.getRuntime().maxMemory() / 4;
+
+    private final List<CompiledExpr> operands;
     private final ScalarFunction function;
+    private final Arguments prototype;
+    private final SqlType type;
+    private final String name;
     private final boolean strict;
 
     FunctionEvaluator(Call call, ScalarFunction function) {
         super(call);
-        this.arguments = ExprCompiler.compileAll(call.arguments());
+        this.operands = ExprCompiler.compileAll(call.arguments());
         this.function = function;
-        this.strict = call.function().nullPolicy() == Function.NullPolicy.STRICT;
+        this.type = call.type();
+        this.prototype = new Arguments(call.arguments().stream().map(Expr::type).toList(), type, ConstantContext.INSTANCE);
+        this.name = call.function().sqlName();
+        this.strict = call.function().nullPolicy().isStrict();
     }
 
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
-        ColumnVector[] vectors = new ColumnVector[arguments.size()];
-        for (int i = 0; i < vectors.length; i++) {
-            vectors[i] = arguments.get(i).evaluate(input, context);
-        }
-        ColumnVector result = ColumnVector.of(source().type().representation(), input.positions());
-        @Nullable Object[] values = new @Nullable Object[vectors.length];
+        ColumnVector[] vectors = new ColumnVector[operands.size()];
+        for (int i = 0; i < vectors.length; i++) { vectors[i] = operands.get(i).evaluate(input, context); }
+        ColumnVector result = ColumnVector.of(type.representation(), input.positions());
+        Arguments arguments = prototype.withContext(context);
+        long length = 0;
         for (int row = 0; row < input.size(); row++) {
+            if (row > 0) { checkLimits(length, context); }
             int position = input.position(row);
-            boolean hasNull = read(vectors, position, values);
-            result.set(position, strict && hasNull ? null : apply(values, context));
+            Object value = read(vectors, position, arguments) ? apply(arguments) : null;
+            length += value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0;
+            result.set(position, value);
         }
         return result;
     }
 
-    private static boolean read(ColumnVector[] vectors, int position, @Nullable Object[] values) {
-        boolean hasNull = false;
-        for (int i = 0; i < vectors.length; i++) {
-            values[i] = vectors[i].get(position);
-            hasNull |= values[i] == null;
-        }
-        return hasNull;
+    private void checkLimits(long length, EvaluationContext context) {
+        context.cancellation().throwIfCancelled();
+        if (length > MAX_BATCH_LENGTH) { throw new TarnException(ErrorCode.OUT_OF_MEMORY, "results of " + name + " need too much memory"); }
     }
 
-    private @Nullable Object apply(@Nullable Object[] values, EvaluationContext context) {
+    /** Loads the arguments of a row, and returns whether the function must be called. */
+    private boolean read(ColumnVector[] vectors, int position, Arguments arguments) {
+        for (int i = 0; i < vectors.length; i++) {
+            Object value = vectors[i].get(position);
+            if (value == null && strict) { return false; }
+            arguments.set(i, value);
+        }
+        return true;
+    }
+
+    private @Nullable Object apply(Arguments arguments) {
         try {
-            return function.apply(values, context);
-        } catch (ArithmeticException e) {
-            throw new TarnException(
-                    ErrorCode.NUMERIC_OUT_OF_RANGE,
-                    "result of " + ((Call) source()).function() + " is out of range for type " + source().type(),
-                    e);
+            Object value = function.apply(arguments);
+            if (value instanceof Long number && type.kind().isInteger()) { Numbers.checkRange(number, type); }
+            return value instanceof BigDecimal decimal ? Numbers.round(decimal, type) : value;
+        } catch (ArithmeticException | DateTimeException e) {
+            throw new TarnException(type.kind().isNumeric() ? ErrorCode.NUMERIC_OUT_OF_RANGE : ErrorCode.DATETIME_OVERFLOW,
+                    "result of " + name + " is out of range for type " + type, e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
 
     private static Expr toDisjunction(InSet in) {
         List<Expr> comparisons = in.items().stream()
-                .map(item -> (Expr) Call.of(Function.EQUAL, SqlType.BOOLEAN, in.operand(), item))
+                .map(item -> (Expr) Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, in.operand(), item))
                 .toList();
         return Logical.or(comparisons);
     }

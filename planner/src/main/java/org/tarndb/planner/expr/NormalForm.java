@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -38,44 +39,45 @@ public final class NormalForm {
 
     private static Expr ofCall(Call call) {
         List<Expr> arguments = call.arguments();
-        if (call.function() == Function.NOT && arguments.get(0) instanceof Call inner) {
-            Function negated = negated(inner.function());
+        if (!(call.function() instanceof Intrinsic function)) { return new Call(call.function(), arguments, call.type(), true); }
+if (function == Intrinsic.NOT && arguments.get(0) instanceof Call inner && inner.function() instanceof Intrinsic test) {
+            Intrinsic negated = negated(test);
             if (negated != null) {
                 return ofCall(new Call(negated, inner.arguments(), inner.type(), true));
             }
         }
-        return switch (call.function()) {
-            case GREATER -> swapOperands(call, Function.LESS);
-            case GREATER_OR_EQUAL -> swapOperands(call, Function.LESS_OR_EQUAL);
+        return switch (function) {
+            case GREATER -> swapOperands(call, Intrinsic.LESS);
+            case GREATER_OR_EQUAL -> swapOperands(call, Intrinsic.LESS_OR_EQUAL);
             case EQUAL, NOT_EQUAL, IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM ->
                 ORDER.compare(arguments.get(0), arguments.get(1)) > 0
-                        ? swapOperands(call, call.function())
+                        ? swapOperands(call, function)
                         : new Call(call.function(), arguments, call.type(), true);
             default -> new Call(call.function(), arguments, call.type(), true);
         };
     }
 
-    private static Call swapOperands(Call call, Function function) {
+    private static Call swapOperands(Call call, Intrinsic function) {
         return new Call(
                 function, List.of(call.arguments().get(1), call.arguments().get(0)), call.type(), true);
     }
 
-    private static @Nullable Function negated(Function function) {
+    private static @Nullable Intrinsic negated(Intrinsic function) {
         return switch (function) {
-            case EQUAL -> Function.NOT_EQUAL;
-            case NOT_EQUAL -> Function.EQUAL;
-            case LESS -> Function.GREATER_OR_EQUAL;
-            case LESS_OR_EQUAL -> Function.GREATER;
-            case GREATER -> Function.LESS_OR_EQUAL;
-            case GREATER_OR_EQUAL -> Function.LESS;
-            case IS_DISTINCT_FROM -> Function.IS_NOT_DISTINCT_FROM;
-            case IS_NOT_DISTINCT_FROM -> Function.IS_DISTINCT_FROM;
-            case IS_NULL -> Function.IS_NOT_NULL;
-            case IS_NOT_NULL -> Function.IS_NULL;
-            case IS_TRUE -> Function.IS_NOT_TRUE;
-            case IS_NOT_TRUE -> Function.IS_TRUE;
-            case IS_FALSE -> Function.IS_NOT_FALSE;
-            case IS_NOT_FALSE -> Function.IS_FALSE;
+            case EQUAL -> Intrinsic.NOT_EQUAL;
+            case NOT_EQUAL -> Intrinsic.EQUAL;
+            case LESS -> Intrinsic.GREATER_OR_EQUAL;
+            case LESS_OR_EQUAL -> Intrinsic.GREATER;
+            case GREATER -> Intrinsic.LESS_OR_EQUAL;
+            case GREATER_OR_EQUAL -> Intrinsic.LESS;
+            case IS_DISTINCT_FROM -> Intrinsic.IS_NOT_DISTINCT_FROM;
+            case IS_NOT_DISTINCT_FROM -> Intrinsic.IS_DISTINCT_FROM;
+            case IS_NULL -> Intrinsic.IS_NOT_NULL;
+            case IS_NOT_NULL -> Intrinsic.IS_NULL;
+            case IS_TRUE -> Intrinsic.IS_NOT_TRUE;
+            case IS_NOT_TRUE -> Intrinsic.IS_TRUE;
+            case IS_FALSE -> Intrinsic.IS_NOT_FALSE;
+            case IS_NOT_FALSE -> Intrinsic.IS_FALSE;
             default -> null;
         };
     }

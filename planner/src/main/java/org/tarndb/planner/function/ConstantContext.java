@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -35,7 +36,9 @@ public enum ConstantContext implements EvaluationContext {
         throw outside();
     }
 
-    private static TarnException outside() {
+    @Override public Cancellation cancellation() { throw outside(); }
+
+private static TarnException outside() {
         return TarnException.internal("constant expression accessed the execution context");
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -15,6 +16,8 @@ public interface EvaluationContext {
     SessionInfo session();
 
     Entropy entropy();
+
+default Cancellation cancellation() { return Cancellation.never(); }
 
     /**
      * Returns a column of the row bound to a correlation variable.

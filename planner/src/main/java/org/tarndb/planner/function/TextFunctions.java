@@ -1,322 +1,283 @@
 package org.tarndb.planner.function;
 
-import static org.tarndb.planner.function.ScalarFunction.argument;
-import static org.tarndb.planner.function.ScalarFunction.integer;
-import static org.tarndb.planner.function.ScalarFunction.text;
-
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
-import java.util.Arrays;
+import java.text.Normalizer;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Locale;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 
-/** Functions on character and binary strings. Positions start at 1 and count code points or bytes. */
-final class TextFunctions {
-    private TextFunctions() {}
+/** Functions on character strings. Positions start at 1 and count code points. */
+final class TextFunctions implements FunctionLibrary {
+    /** The longest search string for which the quadratic worst case of String.indexOf is harmless. */
+    private static final int SHORT_SEARCH = 32;
 
-    static @Nullable ScalarFunction find(Function function, List<SqlType> types) {
-        return switch (function) {
-            case CONCAT -> ScalarFunction.of(TextFunctions::concat);
-            case CONCAT_SKIPPING_NULLS -> (arguments, context) -> join("", arguments, 0, types);
-            case CONCAT_WS ->
-                (arguments, context) -> arguments[0] == null ? null : join(text(arguments, 0), arguments, 1, types);
-            case CHAR_LENGTH -> ScalarFunction.of(TextFunctions::length);
-            case OCTET_LENGTH -> ScalarFunction.of(value -> octets(value));
-            case BIT_LENGTH -> ScalarFunction.of(value -> 8 * octets(value));
-            case SUBSTRING -> (arguments, context) -> substring(arguments);
-            case POSITION ->
-                (arguments, context) -> position(argument(arguments, 0), argument(arguments, 1), start(arguments));
-            case OVERLAY -> (arguments, context) -> overlay(arguments);
-            case LEFT -> (arguments, context) -> left(text(arguments, 0), integer(arguments, 1));
-            case RIGHT -> (arguments, context) -> right(text(arguments, 0), integer(arguments, 1));
-            case SPLIT_PART ->
-                (arguments, context) -> splitPart(text(arguments, 0), text(arguments, 1), integer(arguments, 2));
-            case STARTS_WITH -> (arguments, context) -> text(arguments, 0).startsWith(text(arguments, 1));
-            case ENDS_WITH -> (arguments, context) -> text(arguments, 0).endsWith(text(arguments, 1));
-            case ASCII ->
-                (arguments, context) -> text(arguments, 0).isEmpty()
-                        ? 0L
-                        : (long) text(arguments, 0).codePointAt(0);
-            case UPPER -> (arguments, context) -> text(arguments, 0).toUpperCase(Locale.ROOT);
-            case LOWER -> (arguments, context) -> text(arguments, 0).toLowerCase(Locale.ROOT);
-            case TO_HEX ->
-                ScalarFunction.of(value -> value instanceof byte[] bytes
-                        ? HexFormat.of().formatHex(bytes)
-                        : Long.toHexString((Long) value));
-            case FROM_HEX -> (arguments, context) -> fromHex(text(arguments, 0));
-            case TRIM_BOTH -> (arguments, context) -> trim(arguments, true, true);
-            case TRIM_LEADING -> (arguments, context) -> trim(arguments, true, false);
-            case TRIM_TRAILING -> (arguments, context) -> trim(arguments, false, true);
-            case REPLACE ->
-                (arguments, context) -> text(arguments, 1).isEmpty()
-                        ? text(arguments, 0)
-                        : text(arguments, 0).replace(text(arguments, 1), text(arguments, 2));
-            case TRANSLATE ->
-                (arguments, context) -> translate(text(arguments, 0), text(arguments, 1), text(arguments, 2));
-            case LPAD -> (arguments, context) -> pad(arguments, true);
-            case RPAD -> (arguments, context) -> pad(arguments, false);
-            case REPEAT -> (arguments, context) -> repeat(text(arguments, 0), integer(arguments, 1));
-            case SPACE -> (arguments, context) -> repeat(" ", integer(arguments, 0));
-            case REVERSE ->
-                (arguments, context) ->
-                        new StringBuilder(text(arguments, 0)).reverse().toString();
-            case INITCAP -> (arguments, context) -> capitalize(text(arguments, 0));
-            case CHR -> (arguments, context) -> character(integer(arguments, 0));
-            default -> null;
-        };
+    @Override public String title() { return "Strings"; }
+
+    @Override
+    public void declare(Declarations d) {
+        inspection(d);
+        substrings(d);
+        construction(d);
+        transformation(d);
     }
 
-    private static Object concat(Object a, Object b) {
-        if (a instanceof byte[] x) {
-            byte[] y = (byte[]) b;
-            byte[] both = Arrays.copyOf(x, Math.addExact(x.length, y.length));
-            System.arraycopy(y, 0, both, x.length, y.length);
-            return both;
+    private static void inspection(Declarations d) {
+        d.scalar("length char_length character_length(text) -> integer", "Number of characters.", a -> length(a.text(0)));
+        d.scalar("octet_length(T) -> integer for text, bpchar", "Number of bytes in UTF-8.", a -> octets(a.text(0)));
+        d.scalar("bit_length(text) -> integer", "Number of bits in UTF-8.", a -> 8 * octets(a.text(0)));
+        d.scalar("ascii(text) -> integer", "Code point of the first character.", a -> a.text(0).isEmpty() ? 0L : a.text(0).codePointAt(0));
+        d.scalar("strpos position(text, search text) -> integer", "First position, or 0. Also `position(search IN text)`.", a -> position(a.text(0), a.text(1), 1, a));
+        d.scalar("locate(search text, text, start integer = 1) -> integer", "First position from `start`, or 0 (JDBC).", a -> position(a.text(1), a.text(0), a.integer(2), a));
+        d.scalar("^@ starts_with(text, prefix text) -> boolean", "Tests for a prefix.", a -> a.text(0).startsWith(a.text(1)));
+        d.scalar("ends_with(text, suffix text) -> boolean", "Tests for a suffix.", a -> a.text(0).endsWith(a.text(1)));
+        d.scalar("is_normalized(text, form text = 'NFC') -> boolean", "Implements `IS NORMALIZED`.", a -> Normalizer.isNormalized(a.text(0), normalForm(a.text(1))));
+    }
+
+    private static void substrings(Declarations d) {
+        d.scalar("substring substr(text, start integer [, count integer]) -> text", "Also `substring(text FROM start FOR count)`.", a -> substring(a.text(0), a));
+        d.scalar("left(text, n integer) -> text", "First `n` characters, or all but the last `-n`.", a -> slice(a.text(0), 0, a.integer(1) + (a.integer(1) < 0 ? length(a.text(0)) : 0)));
+        d.scalar("right(text, n integer) -> text", "Last `n` characters, or all but the first `-n`.", a -> slice(a.text(0), (a.integer(1) < 0 ? 0 : length(a.text(0))) - a.integer(1), Long.MAX_VALUE));
+        d.scalar("split_part(text, delimiter text, n integer) -> text", "Field `n`, counted from the end if negative.", TextFunctions::splitPart);
+        d.scalar("btrim(text, characters text = ' ') -> text", "Also `trim(characters FROM text)`.", a -> trimStart(trimEnd(a.text(0), a.text(1), a), a.text(1), a));
+        d.scalar("ltrim(text, characters text = ' ') -> text", "Removes characters from the start.", a -> trimStart(a.text(0), a.text(1), a));
+        d.scalar("rtrim(text, characters text = ' ') -> text", "Removes characters from the end.", a -> trimEnd(a.text(0), a.text(1), a));
+    }
+
+    private static void construction(Declarations d) {
+        d.scalar("||(text, T) -> text for text, anynonarray; ||(anynonarray, text) -> text", "Concatenation.", a -> concat(a.text(0), a.text(1)));
+        d.scalar("concat(any...) -> text", "Concatenates the non-null arguments.", a -> join("", a, 0)).neverNull().stable();
+        d.scalar("concat_ws(separator text, any...) -> text", "Joins the non-null arguments.", a -> a.isNull(0) ? null : join(a.text(0), a, 1)).acceptsNulls().stable();
+        d.scalar("lpad(text, length integer, fill text = ' ') -> text", "Pads at the start, or truncates.", a -> padding(a) + slice(a.text(0), 0, a.integer(1)));
+        d.scalar("rpad(text, length integer, fill text = ' ') -> text", "Pads at the end, or truncates.", a -> slice(a.text(0), 0, a.integer(1)) + padding(a));
+        d.scalar("repeat(text, count integer) -> text", "Repeats a string.", a -> repeat(a.text(0), a.integer(1)));
+        d.scalar("space(count integer) -> text", "Repeats a space (JDBC).", a -> repeat(" ", a.integer(0)));
+        d.scalar("chr(integer) -> text", "Character with a code point.", a -> character(a.integer(0)));
+    }
+
+    private static void transformation(Declarations d) {
+        d.scalar("upper ucase(text) -> text", "Converts to upper case.", a -> map(a.text(0), Character::toUpperCase));
+        d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0)));
+        d.scalar("casefold(text) -> text", "Removes case distinctions.", a -> lower(map(a.text(0), Character::toUpperCase)));
+        d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> capitalize(a.text(0)));
+        d.scalar("reverse(text) -> text", "Reverses the characters.", a -> new StringBuilder(a.text(0)).reverse().toString());
+        d.scalar("replace(text, from text, to text) -> text", "Replaces all occurrences.", TextFunctions::replace);
+        d.scalar("translate(text, from text, to text) -> text", "Replaces or deletes individual characters.", TextFunctions::translate);
+        d.scalar("overlay(text, new text, start integer [, count integer]) -> text", "Also `overlay(text PLACING new FROM start FOR count)`.", a -> overlay(a.text(0), a.text(1), a));
+        d.scalar("normalize(text, form text = 'NFC') -> text", "Converts to a Unicode normal form.", TextFunctions::normalize);
+        d.scalar("unistr(text) -> text", "Evaluates Unicode escapes such as `\\0041`.", a -> unescape(a.text(0)));
+    }
+
+    static long length(String text) { return text.codePointCount(0, text.length()); }
+
+    private static long octets(String text) { return text.getBytes(StandardCharsets.UTF_8).length; }
+
+    /** Returns the code points between two zero-based positions, which may lie outside the string. */
+    static String slice(String text, long from, long to) {
+        long length = length(text);
+        long first = Math.max(from, 0);
+        long end = Math.min(to, length);
+        if (first >= end) { return ""; }
+        return length == text.length() ? text.substring((int) first, (int) end) : text.substring(text.offsetByCodePoints(0, (int) first), text.offsetByCodePoints(0, (int) end));
+    }
+
+    static String substring(String text, Arguments a) {
+        long from = a.integer(1) - 1;
+        return slice(text, from, a.count() > 2 ? from + substringLength(a.integer(2)) : Long.MAX_VALUE);
+    }
+
+    static String overlay(String text, String replacement, Arguments a) {
+        long before = substringLength(a.integer(2) - 1);
+        long count = a.count() > 3 ? a.integer(3) : length(replacement);
+        long resume = Numbers.checkRange(a.integer(2) + count, SqlType.INTEGER);
+        return concat(concat(slice(text, 0, before), replacement), slice(text, resume - 1, Long.MAX_VALUE));
+    }
+
+    private static long substringLength(long length) {
+        if (length < 0) { throw new TarnException(ErrorCode.SUBSTRING_ERROR, "negative substring length not allowed"); }
+        return length;
+    }
+
+    /** Searches like String.indexOf, but can be canceled. */
+    static int indexOf(String text, String search, int from, Arguments a) {
+        a.checkCancelled();
+        if (search.length() <= SHORT_SEARCH) { return text.indexOf(search, from); }
+        String prefix = search.substring(0, SHORT_SEARCH);
+        int found = text.indexOf(prefix, from);
+        while (found >= 0 && !text.startsWith(search, found)) {
+            a.context().cancellation().throwIfCancelled();
+            found = text.indexOf(prefix, found + 1);
         }
-        return a.toString().concat(b.toString());
+        return found;
     }
 
-    private static String join(String separator, @Nullable Object[] arguments, int from, List<SqlType> types) {
-        StringBuilder joined = new StringBuilder();
-        boolean first = true;
-        for (int i = from; i < arguments.length; i++) {
-            if (arguments[i] != null) {
-                joined.append(first ? "" : separator).append(types.get(i).format(arguments[i], ZoneOffset.UTC));
-                first = false;
-            }
-        }
-        return joined.toString();
+    static long position(String text, String search, long start, Arguments a) {
+        if (start < 1 || start > length(text) + 1) { return 0; }
+        int found = indexOf(text, search, text.offsetByCodePoints(0, (int) start - 1), a);
+        return found < 0 ? 0 : text.codePointCount(0, found) + 1L;
     }
 
-    private static Object length(Object value) {
-        return value instanceof byte[] bytes ? (long) bytes.length : (long) codePoints(value.toString());
-    }
-
-    private static long octets(Object value) {
-        return value instanceof byte[] bytes ? bytes.length : value.toString().getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    static int codePoints(String text) {
-        return text.codePointCount(0, text.length());
-    }
-
-    /** Implements SUBSTRING (ISO/IEC 9075-2, subclause 6.32). The range may extend outside the string. */
-    private static Object substring(@Nullable Object[] arguments) {
-        Object source = argument(arguments, 0);
-        long start = integer(arguments, 1);
-        long length = (Long) length(source);
-        long end = length + 1;
-        if (arguments.length > 2) {
-            long count = integer(arguments, 2);
-            if (count < 0) {
-                throw new TarnException(ErrorCode.SUBSTRING_ERROR, "negative substring length not allowed");
-            }
-            end = start > 0 && count > Long.MAX_VALUE - start ? end : Math.min(end, start + count);
-        }
-        long from = Math.max(start, 1);
-        return from >= end ? part(source, 1, 1) : part(source, from, end);
-    }
-
-    /** Returns the slice between two valid 1-based positions. The end is exclusive. */
-    private static Object part(Object source, long from, long end) {
-        if (source instanceof byte[] bytes) {
-            return Arrays.copyOfRange(bytes, (int) from - 1, (int) end - 1);
-        }
-        String text = (String) source;
-        int begin = text.offsetByCodePoints(0, (int) from - 1);
-        return text.substring(begin, text.offsetByCodePoints(begin, (int) (end - from)));
-    }
-
-    private static long start(@Nullable Object[] arguments) {
-        return arguments.length > 2 ? integer(arguments, 2) : 1;
-    }
-
-    private static Object position(Object searched, Object source, long start) {
-        if (source instanceof byte[] bytes) {
-            return positionOfBytes((byte[]) searched, bytes, start);
-        }
-        String text = (String) source;
-        if (start < 1 || start > codePoints(text) + 1L) {
-            return 0L;
-        }
-        int found = text.indexOf((String) searched, text.offsetByCodePoints(0, (int) start - 1));
-        return found < 0 ? 0L : text.codePointCount(0, found) + 1L;
-    }
-
-    private static long positionOfBytes(byte[] searched, byte[] bytes, long start) {
-        for (long from = Math.max(start, 1) - 1; from + searched.length <= bytes.length; from++) {
-            if (Arrays.equals(bytes, (int) from, (int) from + searched.length, searched, 0, searched.length)) {
-                return from + 1;
-            }
-        }
-        return 0;
-    }
-
-    /** Implements OVERLAY (ISO/IEC 9075-2, subclause 6.32), which replaces a substring. */
-    private static Object overlay(@Nullable Object[] arguments) {
-        Object source = argument(arguments, 0);
-        Object replacement = argument(arguments, 1);
-        long start = integer(arguments, 2);
-        long count = arguments.length > 3 ? integer(arguments, 3) : (Long) length(replacement);
-        if (start < 1 || count < 0) {
-            throw new TarnException(ErrorCode.SUBSTRING_ERROR, "invalid OVERLAY range: FROM " + start + " FOR " + count)
-                    .withHint("The start must be positive and the length must not be negative.");
-        }
-        Object before = substring(new @Nullable Object[] {source, 1L, start - 1});
-        Object after = count > Long.MAX_VALUE - start
-                ? part(source, 1, 1)
-                : substring(new @Nullable Object[] {source, start + count});
-        return concat(concat(before, replacement), after);
-    }
-
-    /** Returns the first {@code count} characters. A negative count removes characters from the end instead. */
-    private static String left(String text, long count) {
-        long length = codePoints(text);
-        long end = count >= 0 ? Math.min(count, length) : Math.max(0, length + count);
-        return text.substring(0, text.offsetByCodePoints(0, (int) end));
-    }
-
-    /** Returns the last {@code count} characters. A negative count removes characters from the start instead. */
-    private static String right(String text, long count) {
-        long length = codePoints(text);
-        long begin = count >= 0 ? Math.max(0, length - count) : count < -length ? length : -count;
-        return text.substring(text.offsetByCodePoints(0, (int) begin));
-    }
-
-    private static String splitPart(String text, String separator, long number) {
-        if (number == 0) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "field position must not be zero");
-        }
-        String[] parts = separator.isEmpty() ? new String[] {text} : text.split(Pattern.quote(separator), -1);
-        long index = number > 0 ? number - 1 : parts.length + number;
-        return index < 0 || index >= parts.length ? "" : parts[(int) index];
-    }
-
-    private static byte[] fromHex(String text) {
-        try {
-            return HexFormat.of().parseHex(text.strip());
-        } catch (IllegalArgumentException e) {
-            throw new TarnException(ErrorCode.INVALID_CAST, "invalid hexadecimal data: \"" + text + "\"", e);
-        }
-    }
-
-    private static Object trim(@Nullable Object[] arguments, boolean leading, boolean trailing) {
-        if (arguments[0] instanceof byte[] bytes) {
-            return trimBytes(bytes, arguments, leading, trailing);
-        }
-        String text = text(arguments, 0);
-        String characters = arguments.length > 1 ? text(arguments, 1) : " ";
+    private static String splitPart(Arguments a) {
+        if (a.integer(2) == 0) { throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "field position must not be zero"); }
+        long skipped = a.integer(2) > 0 ? a.integer(2) - 1 : countDelimiters(a) + 1 + a.integer(2);
         int start = 0;
-        int end = text.length();
-        while (leading && start < end && characters.indexOf(text.codePointAt(start)) >= 0) {
+        for (long i = 0; i < skipped; i++) {
+            int found = nextDelimiter(a, start);
+            if (found < 0) { return ""; }
+            start = found + a.text(1).length();
+        }
+        int end = nextDelimiter(a, start);
+        return skipped < 0 ? "" : a.text(0).substring(start, end < 0 ? a.text(0).length() : end);
+    }
+
+    /** Finds the second argument in the first. An empty string never matches. */
+    private static int nextDelimiter(Arguments a, int from) { return a.text(1).isEmpty() ? -1 : indexOf(a.text(0), a.text(1), from, a); }
+
+    private static long countDelimiters(Arguments a) {
+        long count = 0;
+        for (int i = nextDelimiter(a, 0); i >= 0; i = nextDelimiter(a, i + a.text(1).length())) { count++; }
+        return count;
+    }
+
+    private static String replace(Arguments a) {
+        String text = a.text(0);
+        long growth = countDelimiters(a) * (a.text(2).length() - a.text(1).length());
+        StringBuilder result = new StringBuilder(ResultSize.check(text.length() + growth));
+        int start = 0;
+        for (int found = nextDelimiter(a, 0); found >= 0; found = nextDelimiter(a, start)) {
+            result.append(text, start, found).append(a.text(2));
+            start = found + a.text(1).length();
+        }
+        return result.append(text, start, text.length()).toString();
+    }
+
+    static String trimStart(String text, String characters, Arguments a) {
+        int start = 0;
+        while (start < text.length() && characters.indexOf(text.codePointAt(start)) >= 0) {
+            a.checkCancelled();
             start += Character.charCount(text.codePointAt(start));
         }
-        while (trailing && end > start && characters.indexOf(text.codePointBefore(end)) >= 0) {
+        return text.substring(start);
+    }
+
+    static String trimEnd(String text, String characters, Arguments a) {
+        int end = text.length();
+        while (end > 0 && characters.indexOf(text.codePointBefore(end)) >= 0) {
+            a.checkCancelled();
             end -= Character.charCount(text.codePointBefore(end));
         }
-        return text.substring(start, end);
+        return text.substring(0, end);
     }
 
-    private static byte[] trimBytes(byte[] bytes, @Nullable Object[] arguments, boolean leading, boolean trailing) {
-        byte[] trimmed = arguments.length > 1 && arguments[1] instanceof byte[] custom ? custom : new byte[1];
-        int start = 0;
-        int end = bytes.length;
-        while (leading && start < end && contains(trimmed, bytes[start])) {
-            start++;
-        }
-        while (trailing && end > start && contains(trimmed, bytes[end - 1])) {
-            end--;
-        }
-        return Arrays.copyOfRange(bytes, start, end);
+    static String concat(String first, String second) {
+        ResultSize.check((long) first.length() + second.length());
+        return first.concat(second);
     }
 
-    private static boolean contains(byte[] bytes, byte searched) {
-        for (byte b : bytes) {
-            if (b == searched) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Replaces each character in {@code from} with its counterpart in {@code to}, or deletes it if there is none. */
-    private static String translate(String text, String from, String to) {
-        int[] replaced = from.codePoints().toArray();
-        int[] replacements = to.codePoints().toArray();
+    private static String join(String separator, Arguments a, int from) {
         StringBuilder result = new StringBuilder();
+        String pending = "";
+        for (int i = from; i < a.count(); i++) {
+            if (!a.isNull(i)) {
+                ResultSize.append(result, pending);
+                ResultSize.append(result, a.print(i));
+                pending = separator;
+            }
+        }
+        return result.toString();
+    }
+
+    private static String padding(Arguments a) {
+        String fill = a.text(2);
+        if (fill.isEmpty()) { return ""; }
+        long missing = ResultSize.check(a.integer(1)) - length(a.text(0));
+        return repeat(fill, missing / length(fill)) + slice(fill, 0, missing % length(fill));
+    }
+
+    static String repeat(String text, long count) {
+        ResultSize.check(count * text.length());
+        return text.repeat((int) Math.max(count, 0));
+    }
+
+    private static String character(long codePoint) {
+        if (!isCharacter(codePoint)) {
+            throw new TarnException(codePoint < 0 ? ErrorCode.INVALID_PARAMETER_VALUE : ErrorCode.LIMIT_EXCEEDED, "requested character not valid for encoding: " + codePoint);
+        }
+        return Character.toString((int) codePoint);
+    }
+
+    private static boolean isCharacter(long codePoint) {
+        return codePoint > 0 && codePoint <= Character.MAX_CODE_POINT && Character.getType((int) codePoint) != Character.SURROGATE;
+    }
+
+    static String lower(String text) { return map(text, Character::toLowerCase); }
+
+    /** Maps each code point, deleting those that map to -1. */
+    private static String map(String text, IntUnaryOperator mapping) {
+        StringBuilder result = new StringBuilder(text.length());
+        for (int i = 0; i < text.length(); ) {
+            int codePoint = text.codePointAt(i);
+            int mapped = mapping.applyAsInt(codePoint);
+            if (mapped >= 0) { result.appendCodePoint(mapped); }
+            i += Character.charCount(codePoint);
+        }
+        return result.toString();
+    }
+
+    private static String translate(Arguments a) {
+        Map<Integer, Integer> mapping = new HashMap<>();
+        Iterator<Integer> targets = a.text(2).codePoints().iterator();
+        a.text(1).codePoints().forEach(from -> mapping.putIfAbsent(from, targets.hasNext() ? targets.next() : -1));
+        return map(a.text(0), codePoint -> mapping.getOrDefault(codePoint, codePoint));
+    }
+
+    private static String capitalize(String text) {
+        StringBuilder result = new StringBuilder(text.length());
         text.codePoints().forEach(codePoint -> {
-            int index = 0;
-            while (index < replaced.length && replaced[index] != codePoint) {
-                index++;
-            }
-            if (index == replaced.length) {
-                result.appendCodePoint(codePoint);
-            } else if (index < replacements.length) {
-                result.appendCodePoint(replacements[index]);
-            }
+            boolean inWord = !result.isEmpty() && Character.isLetterOrDigit(result.codePointBefore(result.length()));
+            result.appendCodePoint(inWord ? Character.toLowerCase(codePoint) : Character.toUpperCase(codePoint));
         });
         return result.toString();
     }
 
-    private static String pad(@Nullable Object[] arguments, boolean left) {
-        String text = text(arguments, 0);
-        long target = Math.max(0, integer(arguments, 1));
-        String fill = arguments.length > 2 ? text(arguments, 2) : " ";
-        checkLength(target);
-        int length = codePoints(text);
-        if (length >= target) {
-            return text.substring(0, text.offsetByCodePoints(0, (int) target));
-        }
-        if (fill.isEmpty()) {
-            return text;
-        }
-        int missing = (int) target - length;
-        String filled = fill.repeat(missing / codePoints(fill) + 1);
-        String padding = filled.substring(0, filled.offsetByCodePoints(0, missing));
-        return left ? padding + text : text + padding;
+    private static String normalize(Arguments a) {
+        // A character decomposes into at most 18 others (Unicode Standard Annex 15).
+        ResultSize.check(a.text(0).chars().mapToLong(c -> c < 0x80 ? 1 : 18).sum());
+        return Normalizer.normalize(a.text(0), normalForm(a.text(1)));
     }
 
-    private static String repeat(String text, long count) {
-        if (count <= 0 || text.isEmpty()) {
-            return "";
-        }
-        checkLength(count > SqlType.MAX_LENGTH ? count : count * text.length());
-        return text.repeat((int) count);
-    }
-
-    private static void checkLength(long length) {
-        if (length > SqlType.MAX_LENGTH) {
-            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large")
-                    .withDetail("The result would have " + length + " characters, but the maximum is "
-                            + SqlType.MAX_LENGTH + ".");
+    private static Normalizer.Form normalForm(String name) {
+        try {
+            return Normalizer.Form.valueOf(name.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid normalization form: " + name, e);
         }
     }
 
-    private static String capitalize(String text) {
+    private static String unescape(String text) {
         StringBuilder result = new StringBuilder();
-        boolean inWord = false;
-        for (int i = 0; i < text.length(); ) {
-            String character = text.substring(i, i + Character.charCount(text.codePointAt(i)));
-            result.append(inWord ? character.toLowerCase(Locale.ROOT) : character.toUpperCase(Locale.ROOT));
-            inWord = Character.isLetterOrDigit(text.codePointAt(i));
-            i += character.length();
+        try {
+            for (int i = 0; i < text.length(); ) {
+                char c = text.charAt(i++);
+                if (c != '\\') { result.append(c); }
+                else if (text.charAt(i) == '\\') { result.append(text.charAt(i++)); }
+                else {
+                    char marker = text.charAt(i);
+                    int start = "uU+".indexOf(marker) >= 0 ? i + 1 : i;
+                    i = start + (marker == 'U' ? 8 : marker == '+' ? 6 : 4);
+                    result.appendCodePoint(HexFormat.fromHexDigits(text, start, i));
+                }
+            }
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid Unicode escape", e);
         }
+        if (!result.codePoints().allMatch(TextFunctions::isCharacter)) { throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid Unicode escape value or surrogate pair"); }
         return result.toString();
-    }
-
-    private static String character(long codePoint) {
-        boolean valid = codePoint > 0
-                && codePoint <= Character.MAX_CODE_POINT
-                && (codePoint < Character.MIN_SURROGATE || codePoint > Character.MAX_SURROGATE);
-        if (!valid) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid Unicode code point: " + codePoint);
-        }
-        return Character.toString((int) codePoint);
     }
 }

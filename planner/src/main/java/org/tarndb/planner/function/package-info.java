@@ -1,6 +1,6 @@
 /**
- * Built-in scalar functions and the rules for comparing values. Implementations process one row at a time and are
- * stateless. Session state is passed to them in an {@code EvaluationContext}.
+ * The function registry, the coercion rules, and the built-in functions and operators. Applications add functions by
+ * implementing {@link org.tarndb.planner.function.FunctionLibrary}.
  */
 @NullMarked
 package org.tarndb.planner.function;

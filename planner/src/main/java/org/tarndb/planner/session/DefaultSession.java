@@ -71,7 +71,7 @@ public final class DefaultSession implements Session {
                 new SessionTransaction(engine.database(), new SessionRowEvaluator(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
                 this,
-                new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), transaction));
+                new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), new FunctionServices(this)));
     }
 
     // Statements

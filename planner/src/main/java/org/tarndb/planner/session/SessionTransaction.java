@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ import org.tarndb.txn.view.ReadView;
  * transaction (ISO/IEC 9075-2, subclause 4.41.3). A block instead rejects statements until COMMIT or ROLLBACK, so that
  * the rest of a script does not run outside its intended transaction.
  */
-final class SessionTransaction implements TransactionInfo {
+final class SessionTransaction  {
     private final Database database;
     private final RowEvaluator rowEvaluator;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
@@ -46,7 +47,7 @@ final class SessionTransaction implements TransactionInfo {
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
     private @Nullable Transaction implicit;
 
-    private boolean inBlock;
+    private @Nullable Instant startTime; private boolean inBlock;
     /** The error that aborted the current transaction block, or null. */
     private @Nullable TarnException blockFailure;
 
@@ -186,7 +187,7 @@ final class SessionTransaction implements TransactionInfo {
         if (transaction == null) {
             transaction = beginNew();
             transaction.register();
-            open = transaction;
+            open = transaction; startTime = database.env().clock().now();
         }
         return transaction;
     }
@@ -229,8 +230,10 @@ final class SessionTransaction implements TransactionInfo {
         nextDurability = null;
     }
 
-    @Override
-    public @Nullable String currentId() {
+    /** Returns the wall-clock start of the open transaction, or null if there is none. */
+@Nullable Instant startTime() { return open == null ? null : startTime; }
+
+@Nullable String currentId() {
         Transaction transaction = open != null ? open : implicit;
         if (transaction == null) {
             return null;
@@ -239,8 +242,7 @@ final class SessionTransaction implements TransactionInfo {
         return transaction.id().toString();
     }
 
-    @Override
-    public String status(String id) {
+    String status(String id) {
         return database.status(TransactionId.parse(id.trim())).text();
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec;
 
+import org.tarndb.planner.function.Intrinsic;
+import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -262,8 +264,8 @@ class SortAndSetTest {
         List<SqlType> types = List.of(SqlType.BIGINT);
         Expr column = new ColumnRef(0, SqlType.BIGINT, false);
         Plan next = Project.of(
-                new WorkTableScan(1, types, 1), List.of(Call.of(Function.ADD, SqlType.BIGINT, column, number(1))));
-        Plan step = Filter.of(next, Call.of(Function.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)), 1);
+                new WorkTableScan(1, types, 1), List.of(Call.of(Intrinsic.ADD, SqlType.BIGINT, column, number(1))));
+        Plan step = Filter.of(next, Call.of(Intrinsic.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)), 1);
         Plan seed = ValuesScan.of(List.of(List.of(number(1)), List.of(number(2))), types);
         assertEquals(
                 List.of("[1]", "[2]", "[2]", "[3]", "[3]", "[4]", "[4]", "[5]", "[5]"),

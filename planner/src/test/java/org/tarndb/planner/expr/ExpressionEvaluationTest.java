@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -22,9 +23,9 @@ class ExpressionEvaluationTest {
     private static final ColumnRef X = new ColumnRef(0, SqlType.INTEGER, true);
     private static final Literal ZERO = new Literal(SqlType.INTEGER, 0L);
     private static final Literal ONE = new Literal(SqlType.INTEGER, 1L);
-    private static final Expr ONE_OVER_X = Call.of(Function.DIVIDE, SqlType.INTEGER, ONE, X);
-    private static final Expr ONE_OVER_ZERO = Call.of(Function.DIVIDE, SqlType.INTEGER, ONE, ZERO);
-    private static final Expr X_IS_ZERO = Call.of(Function.EQUAL, SqlType.BOOLEAN, X, ZERO);
+    private static final Expr ONE_OVER_X = Call.of(Intrinsic.DIVIDE, SqlType.INTEGER, ONE, X);
+    private static final Expr ONE_OVER_ZERO = Call.of(Intrinsic.DIVIDE, SqlType.INTEGER, ONE, ZERO);
+    private static final Expr X_IS_ZERO = Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, X, ZERO);
 
     private static Batch rows(@Nullable Long... values) {
         LongVector vector = new LongVector(values.length);
@@ -46,7 +47,7 @@ class ExpressionEvaluationTest {
     @Test
     void caseEvaluatesOnlyMatchingBranch() {
         Expr guarded = new Case(
-                List.of(new Case.When(Call.of(Function.NOT, SqlType.BOOLEAN, X_IS_ZERO), ONE_OVER_X)),
+                List.of(new Case.When(Call.of(Intrinsic.NOT, SqlType.BOOLEAN, X_IS_ZERO), ONE_OVER_X)),
                 Literal.ofNull(SqlType.INTEGER),
                 SqlType.INTEGER);
         assertEquals("1 NULL -1 NULL", evaluate(guarded, rows(1L, 0L, -1L, null)));
@@ -54,10 +55,10 @@ class ExpressionEvaluationTest {
 
     @Test
     void logicalOperatorsShortCircuit() {
-        Expr positive = Call.of(Function.GREATER, SqlType.BOOLEAN, ONE_OVER_X, ZERO);
+        Expr positive = Call.of(Intrinsic.GREATER, SqlType.BOOLEAN, ONE_OVER_X, ZERO);
         assertEquals(
                 "TRUE TRUE FALSE NULL", evaluate(Logical.or(List.of(X_IS_ZERO, positive)), rows(0L, 1L, -1L, null)));
-        Expr notZero = Call.of(Function.NOT, SqlType.BOOLEAN, X_IS_ZERO);
+        Expr notZero = Call.of(Intrinsic.NOT, SqlType.BOOLEAN, X_IS_ZERO);
         assertEquals(
                 "FALSE TRUE FALSE NULL", evaluate(Logical.and(List.of(notZero, positive)), rows(0L, 1L, -1L, null)));
         assertThrows(TarnException.class, () -> evaluate(Logical.or(List.of(positive, X_IS_ZERO)), rows(0L)));
@@ -106,11 +107,11 @@ class ExpressionEvaluationTest {
 
     /** Returns an expression with the specified truth value when X is 1. Using a column prevents constant folding. */
     private static Expr truth(char value) {
-        Expr xIsOne = Call.of(Function.EQUAL, SqlType.BOOLEAN, X, ONE);
+        Expr xIsOne = Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, X, ONE);
         return switch (value) {
             case 'T' -> xIsOne;
-            case 'F' -> Call.of(Function.NOT, SqlType.BOOLEAN, xIsOne);
-            default -> Call.of(Function.EQUAL, SqlType.BOOLEAN, X, Literal.ofNull(SqlType.INTEGER));
+            case 'F' -> Call.of(Intrinsic.NOT, SqlType.BOOLEAN, xIsOne);
+            default -> Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, X, Literal.ofNull(SqlType.INTEGER));
         };
     }
 
@@ -128,7 +129,7 @@ class ExpressionEvaluationTest {
         assertEquals("TRUE FALSE", evaluate(new InSet(X, List.of(ONE_OVER_X, ZERO)), rows(1L, 2L)));
         assertEquals(
                 "FALSE TRUE NULL",
-                evaluate(Call.of(Function.NOT, SqlType.BOOLEAN, new InSet(X, List.of(ONE, ZERO))), rows(1L, 7L, null)));
+                evaluate(Call.of(Intrinsic.NOT, SqlType.BOOLEAN, new InSet(X, List.of(ONE, ZERO))), rows(1L, 7L, null)));
     }
 
     @Test

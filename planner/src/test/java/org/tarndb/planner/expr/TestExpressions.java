@@ -49,14 +49,7 @@ final class TestExpressions {
         return new Literal(type, Casts.cast(text, SqlType.VARCHAR, type, TestContext.ZONE));
     }
 
-    /** Builds a call from typed literals separated by semicolons. */
-    static Call call(Function function, String resultType, String arguments) {
-        List<Expr> literals = new ArrayList<>();
-        for (String argument : arguments.isEmpty() ? new String[0] : arguments.split(";", -1)) {
-            literals.add(literal(argument));
-        }
-        return Call.of(function, type(resultType), literals);
-    }
+    
 
     /** Evaluates an expression and returns the formatted value, or the SQLSTATE if it fails. */
     static String evaluate(Expr expr) {
@@ -67,38 +60,7 @@ final class TestExpressions {
         }
     }
 
-    /**
-     * Evaluates a call like {@link #evaluate}, with its arguments in columns. Only two of five positions are selected,
-     * and the rest are left uninitialized to catch evaluators that ignore the selection.
-     */
-    static String evaluateOverColumns(Call call) {
-        List<Expr> columns = new ArrayList<>();
-        ColumnVector[] vectors = new ColumnVector[call.arguments().size()];
-        for (int i = 0; i < vectors.length; i++) {
-            Literal literal = (Literal) call.arguments().get(i);
-            boolean fieldName = i == 0 && takesFieldName(call.function());
-            columns.add(fieldName ? literal : new ColumnRef(i, literal.type(), true));
-            vectors[i] = ColumnVector.of(literal.type().representation(), 5);
-            for (int position = 1; position < 5; position += 2) {
-                vectors[i].set(position, literal.value());
-            }
-        }
-        Call overColumns = new Call(call.function(), columns, call.type(), call.nullable());
-        Batch batch = Batch.of(vectors, 5).select(new int[] {1, 3}, 2);
-        try {
-            ColumnVector result = ExprCompiler.compile(overColumns).evaluate(batch, new TestContext());
-            return print(call.type(), result.get(3));
-        } catch (TarnException e) {
-            return e.code().sqlState();
-        }
-    }
-
-    private static boolean takesFieldName(Function function) {
-        return switch (function) {
-            case EXTRACT, DATE_TRUNC, TIMESTAMP_ADD, TIMESTAMP_DIFF -> true;
-            default -> false;
-        };
-    }
+    
 
     static String print(SqlType type, @Nullable Object value) {
         String text = type.format(value, ZoneOffset.UTC);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -106,7 +107,7 @@ final class KeyCondition {
     private static Map<Integer, Call> equalities(List<Expr> conjuncts, TableScope scope) {
         Map<Integer, Call> equalities = new HashMap<>();
         for (Expr conjunct : conjuncts) {
-            if (conjunct instanceof Call call && call.function() == Function.EQUAL) {
+            if (conjunct instanceof Call call && call.function() == Intrinsic.EQUAL) {
                 int column = columnOf(call);
                 int ordinal = column < 0 ? -1 : scope.usedColumns().get(column);
                 if (ordinal >= 0

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Between;
@@ -58,7 +59,7 @@ final class KeyInterval {
      * Records a comparison as a bound. Returns false if it does not bound the key, or if that side is already bounded.
      */
     private boolean add(Call call, int keyColumn) {
-        if (!call.function().isComparison() || call.arguments().size() != 2) {
+        if (!(call.function() instanceof Intrinsic operator) || !operator.isComparison()) {
             return false;
         }
         Expr left = call.arguments().get(0);
@@ -72,7 +73,7 @@ final class KeyInterval {
         if (!KeyBounds.isSearchable(key.type(), value.type())) {
             return false;
         }
-        return switch (call.function()) {
+        return switch ((Intrinsic) call.function()) {
             case GREATER -> keyIsLeft ? setLower(value, false) : setUpper(value, false);
             case GREATER_OR_EQUAL -> keyIsLeft ? setLower(value, true) : setUpper(value, true);
             case LESS -> keyIsLeft ? setUpper(value, false) : setLower(value, false);

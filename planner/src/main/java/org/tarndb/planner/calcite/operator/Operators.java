@@ -40,7 +40,6 @@ public final class Operators {
     private static List<SqlOperator> all() {
         List<SqlOperator> operators = new ArrayList<>(standard());
         operators.addAll(aggregates());
-        operators.addAll(FunctionSignatures.all());
         operators.add(CoalesceOperator.INSTANCE);
         operators.add(InListOperator.INSTANCE);
         return operators;

@@ -85,7 +85,7 @@ public final class ReturnTypeRules {
         return switch (nullPolicy) {
             case STRICT -> type.andThen(SqlTypeTransforms.TO_NULLABLE);
             case NEVER_NULL -> type.andThen(SqlTypeTransforms.TO_NOT_NULLABLE);
-            case NULLABLE -> type.andThen(SqlTypeTransforms.FORCE_NULLABLE);
+            case NULLABLE, STRICT_NULLABLE -> type.andThen(SqlTypeTransforms.FORCE_NULLABLE);
         };
     }
 }

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.NumberFunctions;
+import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
@@ -97,7 +97,7 @@ abstract class SumState {
             double value = ((DoubleVector) values).values()[position];
             double sum = sums[group] + value;
             if (Double.isInfinite(sum) && Double.isFinite(value) && Double.isFinite(sums[group])) {
-                throw NumberFunctions.overflow("SUM", SqlType.DOUBLE);
+                throw ArithmeticErrors.overflow("SUM", SqlType.DOUBLE);
             }
             sums[group] = sum;
         }

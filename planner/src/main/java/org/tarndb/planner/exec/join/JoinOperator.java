@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -337,7 +338,7 @@ final class JoinOperator implements Operator {
         int leftColumns = join.left().outputTypes().size();
         List<Expr> conjuncts = new ArrayList<>();
         for (HashJoin.Key key : join.keys()) {
-            Function equal = key.nullsMatch() ? Function.IS_NOT_DISTINCT_FROM : Function.EQUAL;
+            Function equal = key.nullsMatch() ? Intrinsic.IS_NOT_DISTINCT_FROM : Intrinsic.EQUAL;
             conjuncts.add(Call.of(
                     equal, SqlType.BOOLEAN, column(key.left(), types), column(leftColumns + key.right(), types)));
         }
@@ -348,7 +349,7 @@ final class JoinOperator implements Operator {
     }
 
     private static CompiledExpr notFalse(Expr condition) {
-        return ExprCompiler.compile(Call.of(Function.IS_NOT_FALSE, SqlType.BOOLEAN, condition));
+        return ExprCompiler.compile(Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, condition));
     }
 
     private static Expr column(int index, List<SqlType> types) {

@@ -74,7 +74,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return parameters;
     }
 
-    public Cancellation cancellation() {
+    @Override public Cancellation cancellation() {
         return cancellation;
     }
 

@@ -1,10 +1,12 @@
 package org.tarndb.planner.exec.window;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
@@ -168,11 +170,11 @@ final class FrameBounds {
             SortKey key = plan.order().get(0);
             SqlType keyType = plan.input().outputTypes().get(key.column());
             boolean following = bound.kind() == WindowFrame.BoundKind.FOLLOWING;
-            Expr sum = Call.of(
-                    following == key.descending() ? Function.SUBTRACT : Function.ADD,
-                    sumType(keyType, offset.source().type()),
-                    new ColumnRef(0, keyType, true),
-                    offset.source());
+            Expr column = new ColumnRef(0, keyType, true);
+if (keyType.kind().isInteger()) {
+// A bound may lie outside the range of the key's type.
+column = new CastExpr(column, SqlType.NUMERIC); }
+Expr sum = Call.of(following == key.descending() ? "-" : "+", column, offset.source());
             return new RangeBound(key, keyType, ExprCompiler.compile(sum), following, context);
         }
 
@@ -180,18 +182,6 @@ final class FrameBounds {
             return value instanceof Number number && number.doubleValue() < 0;
         }
 
-        private static SqlType sumType(SqlType key, SqlType offset) {
-            if (key.kind().isApproximate() || offset.kind().isApproximate()) {
-                return SqlType.DOUBLE;
-            }
-            if (key.kind() == TypeKind.DATE && offset.kind() == TypeKind.INTERVAL) {
-                return SqlType.TIMESTAMP;
-            }
-            if (key.kind().isNumeric()) {
-                return SqlType.decimal(SqlType.MAX_DECIMAL_PRECISION, Math.max(key.scale(), offset.scale()));
-            }
-            return key;
-        }
 
         /** Returns the first row at or after the bound. */
         int start(WindowPartition partition, int row) {

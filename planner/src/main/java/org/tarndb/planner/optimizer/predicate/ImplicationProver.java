@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -76,7 +77,7 @@ public final class ImplicationProver {
             return operands(conclusion).stream().allMatch(operand -> follows(facts, operand, splits));
         }
         if (expr instanceof Call call
-                && call.function() == Function.IS_NOT_NULL
+                && call.function() == Intrinsic.IS_NOT_NULL
                 && facts.stream()
                         .anyMatch(
                                 fact -> rejectsNull(fact.expr, call.arguments().get(0)))) {
@@ -125,8 +126,7 @@ public final class ImplicationProver {
                     ? logical.operands().stream().anyMatch(child -> rejectsNull(child, operand))
                     : logical.operands().stream().allMatch(child -> rejectsNull(child, operand));
         }
-        if (expr instanceof Call call) {
-            return switch (call.function()) {
+        if (expr instanceof Call call && call.function() instanceof Intrinsic operator) { return switch (operator) {
                 case IS_TRUE, IS_FALSE, IS_NOT_NULL -> isStrict(call.arguments().get(0), operand);
                 default -> isStrict(call, operand);
             };
@@ -143,7 +143,7 @@ public final class ImplicationProver {
             return isStrict(in.operand(), operand);
         }
         boolean strict = expr instanceof Call call
-                ? call.function().nullPolicy() == Function.NullPolicy.STRICT
+                ? call.function().nullPolicy().isStrict()
                 : expr instanceof CastExpr;
         return strict && Exprs.children(expr).stream().anyMatch(child -> isStrict(child, operand));
     }

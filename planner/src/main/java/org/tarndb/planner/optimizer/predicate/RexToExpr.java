@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
+import org.tarndb.planner.function.Intrinsic;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,32 +173,32 @@ public final class RexToExpr {
 
     private static @Nullable Function functionOf(SqlKind kind, String name) {
         return switch (kind) {
-            case PLUS -> Function.ADD;
-            case MINUS -> Function.SUBTRACT;
-            case TIMES -> Function.MULTIPLY;
-            case DIVIDE -> Function.DIVIDE;
-            case MOD -> Function.MODULO;
-            case MINUS_PREFIX -> Function.NEGATE;
-            case EQUALS -> Function.EQUAL;
-            case NOT_EQUALS -> Function.NOT_EQUAL;
-            case LESS_THAN -> Function.LESS;
-            case LESS_THAN_OR_EQUAL -> Function.LESS_OR_EQUAL;
-            case GREATER_THAN -> Function.GREATER;
-            case GREATER_THAN_OR_EQUAL -> Function.GREATER_OR_EQUAL;
-            case IS_DISTINCT_FROM -> Function.IS_DISTINCT_FROM;
-            case IS_NOT_DISTINCT_FROM -> Function.IS_NOT_DISTINCT_FROM;
-            case NOT -> Function.NOT;
-            case IS_NULL, IS_UNKNOWN -> Function.IS_NULL;
-            case IS_NOT_NULL -> Function.IS_NOT_NULL;
-            case IS_TRUE -> Function.IS_TRUE;
-            case IS_NOT_TRUE -> Function.IS_NOT_TRUE;
-            case IS_FALSE -> Function.IS_FALSE;
-            case IS_NOT_FALSE -> Function.IS_NOT_FALSE;
-            case LIKE -> name.contains("ILIKE") ? Function.ILIKE : Function.LIKE;
+            case PLUS -> Intrinsic.ADD;
+            case MINUS -> Intrinsic.SUBTRACT;
+            case TIMES -> Intrinsic.MULTIPLY;
+            case DIVIDE -> Intrinsic.DIVIDE;
+            case MOD -> Intrinsic.MODULO;
+            case MINUS_PREFIX -> null;
+            case EQUALS -> Intrinsic.EQUAL;
+            case NOT_EQUALS -> Intrinsic.NOT_EQUAL;
+            case LESS_THAN -> Intrinsic.LESS;
+            case LESS_THAN_OR_EQUAL -> Intrinsic.LESS_OR_EQUAL;
+            case GREATER_THAN -> Intrinsic.GREATER;
+            case GREATER_THAN_OR_EQUAL -> Intrinsic.GREATER_OR_EQUAL;
+            case IS_DISTINCT_FROM -> Intrinsic.IS_DISTINCT_FROM;
+            case IS_NOT_DISTINCT_FROM -> Intrinsic.IS_NOT_DISTINCT_FROM;
+            case NOT -> Intrinsic.NOT;
+            case IS_NULL, IS_UNKNOWN -> Intrinsic.IS_NULL;
+            case IS_NOT_NULL -> Intrinsic.IS_NOT_NULL;
+            case IS_TRUE -> Intrinsic.IS_TRUE;
+            case IS_NOT_TRUE -> Intrinsic.IS_NOT_TRUE;
+            case IS_FALSE -> Intrinsic.IS_FALSE;
+            case IS_NOT_FALSE -> Intrinsic.IS_NOT_FALSE;
+            case LIKE -> name.contains("ILIKE") ? null : null;
             default ->
                 switch (name) {
-                    case "||" -> Function.CONCAT;
-                    case "IS NOT UNKNOWN" -> Function.IS_NOT_NULL;
+                    case "||" -> null;
+                    case "IS NOT UNKNOWN" -> Intrinsic.IS_NOT_NULL;
                     default -> null;
                 };
         };

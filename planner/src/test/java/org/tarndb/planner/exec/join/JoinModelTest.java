@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
@@ -58,11 +59,11 @@ class JoinModelTest {
 
     /** Returns the residual condition: the sum of the two row numbers is even. */
     private static Expr evenSum() {
-        Expr sum = Call.of(Function.ADD, SqlType.BIGINT, column(2), column(5));
+        Expr sum = Call.of(Intrinsic.ADD, SqlType.BIGINT, column(2), column(5));
         return Call.of(
-                Function.EQUAL,
+                Intrinsic.EQUAL,
                 SqlType.BOOLEAN,
-                Call.of(Function.MODULO, SqlType.BIGINT, sum, new Literal(SqlType.BIGINT, 2L)),
+                Call.of(Intrinsic.MODULO, SqlType.BIGINT, sum, new Literal(SqlType.BIGINT, 2L)),
                 new Literal(SqlType.BIGINT, 0L));
     }
 
@@ -189,11 +190,11 @@ class JoinModelTest {
     }
 
     private static Plan nestedLoopJoin(Plan left, Plan right, JoinKind kind, Keys keys, boolean residual) {
-        Function equal = keys == Keys.NULLS_MATCH ? Function.IS_NOT_DISTINCT_FROM : Function.EQUAL;
+        Function equal = keys == Keys.NULLS_MATCH ? Intrinsic.IS_NOT_DISTINCT_FROM : Intrinsic.EQUAL;
         List<Expr> conjuncts = new ArrayList<>();
         conjuncts.add(Call.of(equal, SqlType.BOOLEAN, column(0), column(3)));
         if (keys == Keys.TWO) {
-            conjuncts.add(Call.of(Function.EQUAL, SqlType.BOOLEAN, column(1), column(4)));
+            conjuncts.add(Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, column(1), column(4)));
         }
         if (residual) {
             conjuncts.add(evenSum());
@@ -209,7 +210,7 @@ class JoinModelTest {
             TestRows left = rows(random, LEFT, random.nextInt(60));
             TestRows right = rows(random, RIGHT, random.nextInt(60));
             Expr equal = Call.of(
-                    Function.EQUAL,
+                    Intrinsic.EQUAL,
                     SqlType.BOOLEAN,
                     new ColumnRef(0, RIGHT.get(0), true),
                     new CorrelationRef(7, 0, LEFT.get(0), true));

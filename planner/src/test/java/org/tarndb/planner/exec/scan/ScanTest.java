@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -162,15 +163,15 @@ class ScanTest {
 
     private void assertAllComparisonsAgree(TableDef table, SqlType type, Expr value) {
         assertTrue(KeyBounds.isSearchable(type, value.type()));
-        assertAgree(table, KeyBounds.equalTo(List.of(value)), compare(Function.EQUAL, type, value));
-        assertAgree(table, from(value, true), compare(Function.GREATER_OR_EQUAL, type, value));
-        assertAgree(table, from(value, false), compare(Function.GREATER, type, value));
-        assertAgree(table, to(value, true), compare(Function.LESS_OR_EQUAL, type, value));
-        assertAgree(table, to(value, false), compare(Function.LESS, type, value));
+        assertAgree(table, KeyBounds.equalTo(List.of(value)), compare(Intrinsic.EQUAL, type, value));
+        assertAgree(table, from(value, true), compare(Intrinsic.GREATER_OR_EQUAL, type, value));
+        assertAgree(table, from(value, false), compare(Intrinsic.GREATER, type, value));
+        assertAgree(table, to(value, true), compare(Intrinsic.LESS_OR_EQUAL, type, value));
+        assertAgree(table, to(value, false), compare(Intrinsic.LESS, type, value));
         assertAgree(
                 table,
                 new KeyBounds(List.of(List.of(new KeyBounds.Point(ExprCompiler.compile(value), true))), List.of()),
-                compare(Function.IS_NOT_DISTINCT_FROM, type, value));
+                compare(Intrinsic.IS_NOT_DISTINCT_FROM, type, value));
     }
 
     private static KeyBounds from(Expr value, boolean inclusive) {
@@ -191,7 +192,7 @@ class ScanTest {
             assertAgree(
                     table,
                     new KeyBounds(List.of(), List.of(KeyBounds.Interval.of(null, true, null, true))),
-                    Call.of(Function.IS_NOT_NULL, SqlType.BOOLEAN, new ColumnRef(1, type, true)));
+                    Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, new ColumnRef(1, type, true)));
         }
     }
 
@@ -320,8 +321,8 @@ class ScanTest {
                 Literal high = new Literal(SqlType.INTEGER, (long) random.nextInt(50));
                 intervals.add(KeyBounds.Interval.of(low, true, high, false));
                 ranges.add(Logical.and(List.of(
-                        compare(Function.GREATER_OR_EQUAL, SqlType.INTEGER, low),
-                        compare(Function.LESS, SqlType.INTEGER, high))));
+                        compare(Intrinsic.GREATER_OR_EQUAL, SqlType.INTEGER, low),
+                        compare(Intrinsic.LESS, SqlType.INTEGER, high))));
             }
             assertAgree(table, new KeyBounds(List.of(), intervals), Logical.or(ranges));
         }
@@ -334,7 +335,7 @@ class ScanTest {
             values.add(i % 7);
         }
         TableDef table = table(SqlType.INTEGER, false, false, values);
-        Expr condition = compare(Function.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
+        Expr condition = compare(Intrinsic.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
         Plan filtered = TableScan.of(table, ALL_COLUMNS, KeyBounds.all(), false, condition, 1);
         assertEquals(run(Filter.of(scan(table), condition, 1)), run(filtered));
         assertEquals(300, run(filtered).size());

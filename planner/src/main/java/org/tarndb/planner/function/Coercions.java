@@ -1,0 +1,104 @@
+package org.tarndb.planner.function;
+
+import org.tarndb.storage.type.Casts;
+import java.util.Collections;
+import org.tarndb.storage.error.ErrorCode;
+import java.util.stream.IntStream;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.planner.function.Function.Volatility;
+
+/**
+ * The rules for when one type is converted to another, from chapter 10 of the PostgreSQL manual. {@link Casts} performs
+ * the conversions.
+ */
+public final class Coercions {
+    /** The contexts of a conversion. Each allows all conversions of the preceding ones. */
+    public enum Context { IMPLICIT, ASSIGNMENT, EXPLICIT }
+
+    /** In each list, a type converts implicitly to the later types, and on assignment to the earlier ones. */
+    private static final List<List<TypeKind>> PROMOTIONS = List.of(
+            List.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT, TypeKind.DECIMAL, TypeKind.REAL, TypeKind.DOUBLE_PRECISION),
+            List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_WITH_TIME_ZONE),
+            List.of(TypeKind.TIME, TypeKind.INTERVAL));
+
+    private Coercions() {}
+
+    /** Returns whether a conversion is allowed. It can still fail for individual values. */
+    public static boolean isAllowed(SqlType from, SqlType to, Context context) {
+        if (context == Context.EXPLICIT) { return Casts.exists(from, to); }
+        if (from.kind() != to.kind()) { return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0; }
+        return switch (from.kind()) {
+            case ARRAY -> isAllowed(from.element(), to.element(), context);
+            case ENUM -> from.enumDef().id() == to.enumDef().id();
+            case ROW -> from.fields().size() == to.fields().size()
+                    && IntStream.range(0, from.fields().size()).allMatch(i -> isAllowed(from.fields().get(i).type(), to.fields().get(i).type(), context));
+            default -> true;
+        };
+    }
+
+    private static Context requiredContext(TypeKind from, TypeKind to) {
+        if (from == TypeKind.UNKNOWN || (from.isCharacter() && to.isCharacter())) { return Context.IMPLICIT; }
+        for (List<TypeKind> order : PROMOTIONS) {
+            if (order.contains(from) && order.contains(to)) { return order.indexOf(from) < order.indexOf(to) ? Context.IMPLICIT : Context.ASSIGNMENT; }
+        }
+        boolean assignable = switch (to) {
+            case CHAR, VARCHAR, TEXT -> true;
+            case TIME -> from == TypeKind.TIMESTAMP || from == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+            case JSON, JSONB -> from == TypeKind.JSON || from == TypeKind.JSONB;
+            default -> false;
+        };
+        return assignable ? Context.ASSIGNMENT : Context.EXPLICIT;
+    }
+
+    /** Returns STABLE if a conversion uses the session time zone, otherwise IMMUTABLE. */
+    public static Volatility volatility(SqlType from, SqlType to) { return Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE; }
+
+    /**
+     * Returns the type to which all inputs of a construct such as UNION or CASE are converted. It keeps a length or
+     * precision only if all inputs have it.
+     *
+     * @throws TarnException DATATYPE_MISMATCH or CANNOT_COERCE if there is no such type
+     */
+    public static SqlType commonType(String construct, List<SqlType> types) {
+        SqlType common = commonCandidate(types);
+        for (SqlType type : types) {
+            if (!convertsWithinCategory(type, common)) {
+                throw category(type) == category(common)
+                        ? new TarnException(ErrorCode.CANNOT_COERCE, construct + " could not convert type " + type + " to " + common)
+                        : new TarnException(ErrorCode.DATATYPE_MISMATCH, construct + " types " + common + " and " + type + " cannot be matched");
+            }
+        }
+        return common;
+    }
+
+    /** Returns the common type, or null if there is none. */
+    static @Nullable SqlType findCommonType(List<SqlType> types) {
+        SqlType common = commonCandidate(types);
+        return types.stream().allMatch(type -> convertsWithinCategory(type, common)) ? common : null;
+    }
+
+    private static SqlType commonCandidate(List<SqlType> types) {
+        SqlType candidate = SqlType.UNKNOWN;
+        for (SqlType type : types) {
+            if (convertsWithinCategory(candidate, type) && !convertsWithinCategory(type, candidate)) { candidate = type; }
+        }
+        if (candidate.kind() == TypeKind.UNKNOWN) { return SqlType.TEXT; }
+        return Collections.frequency(types, candidate) == types.size() ? candidate : candidate.unconstrained();
+    }
+
+    private static boolean convertsWithinCategory(SqlType from, SqlType to) {
+        return from.kind() == TypeKind.UNKNOWN || (category(from) == category(to) && isAllowed(from, to, Context.IMPLICIT));
+    }
+
+    /** Returns the category of a type, represented by the preferred type of that category. */
+    static TypeKind category(SqlType type) {
+        TypeKind kind = type.kind();
+        if (kind.isNumeric()) { return TypeKind.DOUBLE_PRECISION; }
+        if (kind.isDateTime() || kind == TypeKind.TIME) { return TypeKind.TIMESTAMP_WITH_TIME_ZONE; }
+        return kind.isCharacter() ? TypeKind.TEXT : kind;
+    }
+}

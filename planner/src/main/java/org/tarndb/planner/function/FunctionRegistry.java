@@ -1,0 +1,118 @@
+package org.tarndb.planner.function;
+
+import java.util.Objects;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.SqlType;
+import java.util.stream.Stream;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.function.Declarations.Declaration;
+
+/**
+ * All functions and operators, by name. Thread-safe.
+ *
+ * <p>Libraries are indexed on first use, and a lookup stops at the first exact match. Statements that only compare and
+ * add values therefore do not pay for linking hundreds of implementations.
+ */
+public final class FunctionRegistry {
+    static final List<FunctionLibrary> LIBRARIES = List.of(
+            new CoreOperators(),
+            new SystemFunctions(),
+            new TextFunctions(),
+            new PatternFunctions(),
+            new MathFunctions(),
+            new DateTimeFunctions(),
+            new FormattingFunctions(),
+            new BinaryFunctions());
+
+    private static final List<Index> BUILT_IN = LIBRARIES.stream().map(Index::new).toList();
+    private static final Index APPLICATION = new Index(new ApplicationFunctions());
+
+    private FunctionRegistry() {}
+
+    /**
+     * Chooses the overload for a call. Application functions are considered only if no built-in function matches.
+     *
+     * @param name a function name, or an operator symbol with one or two operands
+     * @throws TarnException UNDEFINED_FUNCTION, AMBIGUOUS_FUNCTION, or DATATYPE_MISMATCH if a polymorphic type cannot be
+     *     determined
+     */
+    public static ResolvedCall resolve(String name, List<SqlType> argumentTypes) {
+        OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
+        List<FunctionDefinition> overloads = new ArrayList<>();
+        for (Index index : BUILT_IN) {
+            for (FunctionDefinition overload : index.find(name)) {
+                if (resolver.matchesExactly(overload)) { return resolver.bind(overload); }
+                overloads.add(overload);
+            }
+        }
+        FunctionDefinition chosen = resolver.choose(overloads);
+        if (chosen == null) { chosen = resolver.choose(APPLICATION.find(name)); }
+        if (chosen == null) {
+            throw overloads(name).isEmpty() ? resolver.undefined().withHint(spellingHint(name)) : resolver.undefined();
+        }
+        return resolver.bind(chosen);
+    }
+
+    /** Chooses the overload for a call whose last arguments have the specified names. */
+public static ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
+if (argumentNames.isEmpty()) { return resolve(name, argumentTypes); }
+Map<FunctionDefinition, FunctionDefinition> originals = new HashMap<>();
+for (FunctionDefinition overload : overloads(name)) {
+Signature reordered = overload.signature().reorder(argumentTypes.size() - argumentNames.size(), argumentNames);
+if (reordered != null) { originals.put(overload.withSignature(reordered), overload); } }
+OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
+FunctionDefinition chosen = resolver.choose(List.copyOf(originals.keySet()));
+if (chosen == null) { throw resolver.undefined(); }
+ResolvedCall call = resolver.bind(chosen);
+return new ResolvedCall(Objects.requireNonNull(originals.get(chosen)), call.argumentTypes(), call.columns(), call.defaults(), chosen.signature().parameters().stream().map(Signature.Parameter::position).toList()); }
+
+/** Returns whether a name has an overload of the specified kind. */
+    public static boolean hasKind(String name, FunctionDefinition.Kind kind) { return overloads(name).stream().anyMatch(overload -> overload.kind() == kind); }
+
+    private static List<FunctionDefinition> overloads(String name) {
+        List<FunctionDefinition> overloads = new ArrayList<>();
+        BUILT_IN.forEach(index -> overloads.addAll(index.find(name)));
+        return overloads.isEmpty() ? APPLICATION.find(name) : overloads;
+    }
+
+    private static @Nullable String spellingHint(String name) {
+        List<String> names = Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION)).flatMap(index -> index.byName().keySet().stream())
+                .map(known -> known.toUpperCase(Locale.ROOT)).sorted().toList();
+        String nearest = Suggestions.nearest(name, names);
+        return nearest == null ? null : "Did you mean \"" + nearest.toLowerCase(Locale.ROOT) + "\"?";
+    }
+
+    /** The overloads of one library. */
+    private static final class Index {
+        private final FunctionLibrary library;
+
+        @GuardedBy("this")
+        private @Nullable Map<String, List<FunctionDefinition>> byName;
+
+        Index(FunctionLibrary library) { this.library = library; }
+
+        List<FunctionDefinition> find(String name) { return byName().getOrDefault(name, List.of()); }
+
+        synchronized Map<String, List<FunctionDefinition>> byName() {
+            if (byName == null) { byName = load(); }
+            return byName;
+        }
+
+        private Map<String, List<FunctionDefinition>> load() {
+            Map<String, List<FunctionDefinition>> loaded = new HashMap<>();
+            for (Declaration declaration : Declarations.of(library)) {
+                for (Signature signature : Signature.parseAll(declaration.signature)) {
+                    loaded.computeIfAbsent(signature.name(), name -> new ArrayList<>())
+                            .add(new FunctionDefinition(signature, declaration.kind, declaration.nullPolicy, declaration.volatility, declaration.implementation));
+                }
+            }
+            return loaded;
+        }
+    }
+}

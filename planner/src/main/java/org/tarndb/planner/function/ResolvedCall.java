@@ -1,0 +1,28 @@
+package org.tarndb.planner.function;
+
+import java.util.List;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The overload that was chosen for a call, with its pseudo-types replaced by SQL types.
+ *
+ * @param argumentTypes the type to which each argument must be converted
+ * @param columns the columns of a set-returning function, or else the single result
+ * @param defaults the values of omitted arguments
+ * @param positions the parameter index of each argument and default, or empty if they are in order
+ */
+public record ResolvedCall(FunctionDefinition definition, List<SqlType> argumentTypes, List<Column> columns, List<Default> defaults, List<Integer> positions) {
+    /** A result column. */
+    public record Column(String name, SqlType type) {}
+
+    /** The default value of a parameter. */
+    public record Default(SqlType type, Object value) {}
+
+    /** Returns the type of the result, which is a row type if there are several columns. */
+    public SqlType resultType() {
+        return columns.size() == 1 ? columns.get(0).type() : SqlType.row(columns.stream().map(column -> new SqlType.Field(column.name(), column.type())).toList());
+    }
+
+    /** Returns the intrinsic that implements the overload, or else its definition. */
+    public Function function() { return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition; }
+}

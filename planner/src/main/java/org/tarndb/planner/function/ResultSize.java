@@ -1,0 +1,30 @@
+package org.tarndb.planner.function;
+
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The size limit for computed values, which keeps one function call from exhausting the application's heap. */
+public final class ResultSize {
+    /** The maximum number of characters or bytes. */
+    public static final int MAX = 64 << 20;
+
+    private ResultSize() {}
+
+    /**
+     * Checks the length of a value before it is allocated, and returns the length.
+     *
+     * @throws TarnException LIMIT_EXCEEDED if it is greater than {@link #MAX}
+     */
+    public static int check(long length) {
+        if (length > MAX) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large").withDetail("The result needs a length of " + length + ", but the maximum is " + MAX + ".");
+        }
+        return (int) length;
+    }
+
+    /** Appends text unless the result would exceed the limit. */
+    public static void append(StringBuilder result, String text) {
+        check((long) result.length() + text.length());
+        result.append(text);
+    }
+}
