@@ -13,7 +13,7 @@ sealed interface DeclaredType {
     }
 
     enum Pseudo implements DeclaredType {
-        ANY, ANYELEMENT, ANYNONARRAY, ANYENUM, ANYARRAY, ANYCOMPATIBLE, ANYCOMPATIBLEARRAY;
+        ANY, ANYELEMENT, ANYNONARRAY, ANYENUM, ANYARRAY, ANYCOMPATIBLE, ANYCOMPATIBLEARRAY, RECORD;
 
         boolean isArray() { return this == ANYARRAY || this == ANYCOMPATIBLEARRAY; }
 
@@ -24,14 +24,14 @@ sealed interface DeclaredType {
             return switch (this) {
                 case ANY, ANYELEMENT, ANYCOMPATIBLE -> true;
                 case ANYNONARRAY -> kind != TypeKind.ARRAY;
-                case ANYENUM -> kind == TypeKind.ENUM;
+                case RECORD -> kind == TypeKind.ROW; case ANYENUM -> kind == TypeKind.ENUM;
                 case ANYARRAY, ANYCOMPATIBLEARRAY -> kind == TypeKind.ARRAY;
             };
         }
     }
 
     static DeclaredType parse(String name) {
-        return name.startsWith("any") ? Pseudo.valueOf(name.toUpperCase(Locale.ROOT)) : new Concrete(sqlType(name));
+        return name.startsWith("any") || name.equals("record") ? Pseudo.valueOf(name.toUpperCase(Locale.ROOT)) : new Concrete(sqlType(name));
     }
 
     private static SqlType sqlType(String name) {

@@ -33,7 +33,10 @@ public Kind kind() { return kind; }
     /** Returns whether the name is a symbol that is written before or between the operands. */
     public boolean isOperator() { return Signature.isOperator(sqlName()); }
 
-    boolean isComparison() { return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison(); }
+    /** Returns whether this is a hypothetical-set aggregate, which has one direct argument for each sort key. */
+boolean isHypothetical() { return kind == Kind.ORDERED_SET_AGGREGATE && signature.variadic(); }
+
+boolean isComparison() { return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison(); }
 
     @Override public String sqlName() { return signature.name(); }
 

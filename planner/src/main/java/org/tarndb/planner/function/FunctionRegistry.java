@@ -28,7 +28,7 @@ public final class FunctionRegistry {
             new MathFunctions(),
             new DateTimeFunctions(),
             new FormattingFunctions(),
-            new BinaryFunctions());
+            new BinaryFunctions(), new ArrayFunctions(), new JsonFunctions(), new SeriesFunctions(), new AggregateFunctions());
 
     private static final List<Index> BUILT_IN = LIBRARIES.stream().map(Index::new).toList();
     private static final Index APPLICATION = new Index(new ApplicationFunctions());

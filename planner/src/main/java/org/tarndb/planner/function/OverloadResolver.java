@@ -125,7 +125,7 @@ final class OverloadResolver {
             SqlType type = instantiate(signature.typeOf(i), signature);
             defaults.add(new ResolvedCall.Default(type, type.parse(text, ZoneOffset.UTC)));
         }
-        return new ResolvedCall(definition, definition.isComparison() ? comparedTypes() : argumentTypes(signature), columns, defaults, List.of());
+        return new ResolvedCall(definition, definition.isComparison() ? comparedTypes() : definition.isHypothetical() ? pairedTypes() : argumentTypes(signature), columns, defaults, List.of());
     }
 
     private List<SqlType> argumentTypes(Signature signature) {
@@ -156,7 +156,11 @@ if (common == null && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTER
         return targets;
     }
 
-    private SqlType instantiate(DeclaredType declared, Signature signature) {
+    /** Gives each direct argument of a hypothetical-set aggregate the same type as its sort key. */
+private List<SqlType> pairedTypes() { if (types.size() % 2 != 0) { throw undefined(); } int keys = types.size() / 2;
+return IntStream.range(0, types.size()).mapToObj(i -> Coercions.commonType("WITHIN GROUP", List.of(types.get(keys + i % keys), types.get(i % keys)))).toList(); }
+
+private SqlType instantiate(DeclaredType declared, Signature signature) {
         if (!(declared instanceof Pseudo pseudo)) { return ((Concrete) declared).type(); }
         // Concatenation casts its operand, which also makes a dependency on the time zone visible.
 if (pseudo == Pseudo.ANY || (pseudo == Pseudo.ANYNONARRAY && name.equals("||"))) { return SqlType.TEXT; }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.aggregate.AggregateFunction;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
@@ -170,7 +170,7 @@ final class AggregatePlanner {
             case VAR_SAMP -> AggregateFunction.VAR_SAMP;
             case SINGLE_VALUE -> AggregateFunction.SINGLE_VALUE;
             case ANY_VALUE -> AggregateFunction.ANY_VALUE;
-            case LISTAGG -> AggregateFunction.LISTAGG;
+            case LISTAGG -> AggregateFunction.STRING_AGG;
             case GROUPING -> AggregateFunction.GROUPING;
             case GROUP_ID -> AggregateFunction.GROUP_ID;
             default -> functionByName(function.getName());

@@ -26,7 +26,7 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.exec.window.WindowCall;
 import org.tarndb.planner.exec.window.WindowFrame;
-import org.tarndb.planner.exec.window.WindowFunction;
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.optimizer.predicate.CorrelationScope;

@@ -1,12 +1,14 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.planner.function.AggregateFunction;
+import java.util.ArrayList;
+import java.util.Collections;
+import org.tarndb.planner.function.Decimals;
+import org.tarndb.planner.exec.ExecutionContext;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -26,38 +28,24 @@ public final class Accumulators {
      *
      * @param inputTypes the types of all input columns
      */
-    public static Accumulator of(AggregateCall call, List<SqlType> inputTypes, MemoryBudget memory) {
+    public static Accumulator of(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
         List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
-            case SUM -> sum(types.get(0), call.type(), false);
-            case SUM0 -> sum(types.get(0), call.type(), true);
-            case AVG -> new AverageAccumulator(sumState(types.get(0)), call.type());
-            case MIN -> minMax(types.get(0), -1);
+            case SUM, SUM0, AVG -> SumAccumulator.of(call, types.get(0)); case MIN -> minMax(types.get(0), -1);
             case MAX -> minMax(types.get(0), 1);
-            case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new VarianceAccumulator(call.function(), call.type());
-            case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT ->
-                new CovarianceAccumulator(call.function(), call.type());
-            case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
+            case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> call.type().kind() == TypeKind.DECIMAL ? new ExactVarianceAccumulator(call.function()) : new StatisticsAccumulator(call.function()); case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2, REGR_AVGX, REGR_AVGY, REGR_SXX, REGR_SYY, REGR_SXY -> new StatisticsAccumulator(call.function()); case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
             case BIT_AND, BIT_OR, BIT_XOR -> new BitAccumulator(call.function());
-            case LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, MODE -> new OrderedAccumulator(call, inputTypes, memory);
+            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT -> new CollectingAccumulator(call, inputTypes, context); case PERCENTILE_CONT, PERCENTILE_DISC, MODE, HYPOTHETICAL_RANK, HYPOTHETICAL_DENSE_RANK, HYPOTHETICAL_PERCENT_RANK, HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
             case SINGLE_VALUE -> new FirstValueAccumulator(true);
             case ANY_VALUE -> new FirstValueAccumulator(false);
             case GROUPING, GROUP_ID -> throw TarnException.internal(call.function() + " has no state");
         };
     }
 
-    private static Accumulator sum(SqlType argument, SqlType result, boolean zeroIfEmpty) {
-        return new SumAccumulator(sumState(argument), result, zeroIfEmpty);
-    }
 
-    private static SumState sumState(SqlType argument) {
-        return switch (argument.representation()) {
-            case LONG -> new SumState.IntegerSum();
-            case DOUBLE -> new SumState.DoubleSum();
-            default -> new SumState.DecimalSum();
-        };
-    }
+
+
 
     private static Accumulator minMax(SqlType argument, int sign) {
         return argument.representation() == Representation.LONG
@@ -90,76 +78,9 @@ public final class Accumulators {
         }
     }
 
-    /** SUM and SUM0, which return NULL and 0 respectively for an empty group. */
-    private static final class SumAccumulator extends Accumulator {
-        private final SumState state;
-        private final SqlType type;
-        private final boolean zeroIfEmpty;
 
-        SumAccumulator(SumState state, SqlType type, boolean zeroIfEmpty) {
-            this.state = state;
-            this.type = type;
-            this.zeroIfEmpty = zeroIfEmpty;
-        }
 
-        @Override
-        void grow(int groups) {
-            state.grow(groups);
-        }
 
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (!arguments[0].isNull(position)) {
-                state.add(arguments[0], position, group);
-            }
-        }
-
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            if (state.count(group) == 0 && !zeroIfEmpty) {
-                destination.setNull(position);
-            } else {
-                NumericResult.set(state.sum(group), type, destination, position);
-            }
-        }
-    }
-
-    /** AVG. A DECIMAL result is rounded to its scale, and an integer result is truncated as in integer division. */
-    private static final class AverageAccumulator extends Accumulator {
-        private final SumState state;
-        private final SqlType type;
-
-        AverageAccumulator(SumState state, SqlType type) {
-            this.state = state;
-            this.type = type;
-        }
-
-        @Override
-        void grow(int groups) {
-            state.grow(groups);
-        }
-
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (!arguments[0].isNull(position)) {
-                state.add(arguments[0], position, group);
-            }
-        }
-
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            long count = state.count(group);
-            if (count == 0) {
-                destination.setNull(position);
-            } else if (type.kind().isApproximate()) {
-                NumericResult.set(state.doubleSum(group) / count, type, destination, position);
-            } else {
-                RoundingMode mode = type.kind() == TypeKind.DECIMAL ? RoundingMode.HALF_UP : RoundingMode.DOWN;
-                BigDecimal average = state.exactSum(group).divide(BigDecimal.valueOf(count), type.scale(), mode);
-                NumericResult.set(average, type, destination, position);
-            }
-        }
-    }
 
     /** MIN and MAX for boxed values. */
     private static final class MinMaxAccumulator extends Accumulator {
@@ -182,7 +103,7 @@ public final class Accumulators {
         public void add(ColumnVector[] arguments, int position, int group) {
             Object value = arguments[0].get(position);
             Object best = values[group];
-            if (value != null && (best == null || sign * Integer.signum(commonType.compare(value, best)) > 0)) {
+            if (value != null && (best == null || sign * Integer.signum(commonType.compare(value, best)) >= 0)) {
                 values[group] = value;
             }
         }
@@ -334,143 +255,25 @@ public final class Accumulators {
         }
     }
 
-    /** VAR_POP, VAR_SAMP, STDDEV_POP and STDDEV_SAMP. The sample variants return NULL for a single value. */
-    private static final class VarianceAccumulator extends Accumulator {
-        private final AggregateFunction function;
-        private final SqlType type;
-        private final Moments moments = new Moments();
-        private long[] counts = new long[0];
+/** The variance and standard deviation of exact numbers, computed from exact sums. */
+private static final class ExactVarianceAccumulator extends Accumulator { private final boolean sample; private final boolean root; private final List<Sums> groups = new ArrayList<>();
 
-        VarianceAccumulator(AggregateFunction function, SqlType type) {
-            this.function = function;
-            this.type = type;
-        }
+private record Sums(long count, BigDecimal values, BigDecimal squares) {}
 
-        @Override
-        void grow(int groups) {
-            moments.grow(groups);
-            counts = Arrays.copyOf(counts, groups);
-        }
+ExactVarianceAccumulator(AggregateFunction function) { this.sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP; this.root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP; }
 
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (!arguments[0].isNull(position)) {
-                moments.add(Moments.number(arguments[0], position), ++counts[group], group);
-            }
-        }
+@Override void grow(int count) { groups.addAll(Collections.nCopies(count - groups.size(), new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO))); }
 
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            boolean sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
-            boolean root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
-            long divisor = sample ? counts[group] - 1 : counts[group];
-            if (divisor <= 0) {
-                destination.setNull(position);
-                return;
-            }
-            double variance = moments.squares(group) / divisor;
-            NumericResult.set(root ? Math.sqrt(variance) : variance, type, destination, position);
-        }
-    }
+@Override public void add(ColumnVector[] arguments, int position, int group) { Object value = arguments[0].get(position);
+if (value != null) { BigDecimal x = value instanceof Long integer ? BigDecimal.valueOf(integer) : (BigDecimal) value; Sums sums = groups.get(group); groups.set(group, new Sums(sums.count + 1, sums.values.add(x), sums.squares.add(x.pow(2)))); } }
 
-    /** Covariance, correlation and regression over the non-NULL (y, x) pairs (ISO/IEC 9075-2, subclause 10.9). */
-    private static final class CovarianceAccumulator extends Accumulator {
-        private final AggregateFunction function;
-        private final SqlType type;
-        private final Moments momentsY = new Moments();
-        private final Moments momentsX = new Moments();
-        /** For each group, the sum of {@code (x - mean(x)) * (y - mean(y))}. */
-        private double[] products = new double[0];
+@Override public void writeResult(int group, ColumnVector destination, int position) { Sums sums = groups.get(group); long degrees = sample ? sums.count - 1 : sums.count; destination.set(position, degrees > 0 ? compute(sums, degrees) : null); }
 
-        private long[] counts = new long[0];
+private BigDecimal compute(Sums sums, long degrees) { BigDecimal count = BigDecimal.valueOf(sums.count); BigDecimal numerator = count.multiply(sums.squares).subtract(sums.values.pow(2));
+if (numerator.signum() == 0) { return BigDecimal.ZERO; }
+BigDecimal variance = Decimals.divide(numerator, count.multiply(BigDecimal.valueOf(degrees))); return root ? Decimals.sqrt(variance, variance.scale()) : variance; } }
 
-        CovarianceAccumulator(AggregateFunction function, SqlType type) {
-            this.function = function;
-            this.type = type;
-        }
 
-        @Override
-        void grow(int groups) {
-            momentsY.grow(groups);
-            momentsX.grow(groups);
-            products = Arrays.copyOf(products, groups);
-            counts = Arrays.copyOf(counts, groups);
-        }
 
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (arguments[0].isNull(position) || arguments[1].isNull(position)) {
-                return;
-            }
-            double y = Moments.number(arguments[0], position);
-            double x = Moments.number(arguments[1], position);
-            long count = ++counts[group];
-            double deviationX = momentsX.add(x, count, group);
-            momentsY.add(y, count, group);
-            products[group] += deviationX * (y - momentsY.mean(group));
-        }
 
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            if (isDefined(group)) {
-                NumericResult.set(compute(group), type, destination, position);
-            } else {
-                destination.setNull(position);
-            }
-        }
-
-        private boolean isDefined(int group) {
-            return switch (function) {
-                case COVAR_POP -> counts[group] > 0;
-                case COVAR_SAMP -> counts[group] > 1;
-                case CORR -> counts[group] > 0 && momentsX.squares(group) != 0 && momentsY.squares(group) != 0;
-                default -> counts[group] > 0 && momentsX.squares(group) != 0;
-            };
-        }
-
-        private double compute(int group) {
-            double slope = products[group] / momentsX.squares(group);
-            return switch (function) {
-                case COVAR_POP -> products[group] / counts[group];
-                case COVAR_SAMP -> products[group] / (counts[group] - 1);
-                case CORR -> products[group] / Math.sqrt(momentsX.squares(group) * momentsY.squares(group));
-                case REGR_SLOPE -> slope;
-                default -> momentsY.mean(group) - slope * momentsX.mean(group);
-            };
-        }
-    }
-
-    /**
-     * The running mean and sum of squared deviations of each group (B. P. Welford, "Note on a method for calculating
-     * corrected sums of squares and products", Technometrics 4, 1962).
-     */
-    private static final class Moments {
-        private double[] means = new double[0];
-        private double[] squares = new double[0];
-
-        void grow(int groups) {
-            means = Arrays.copyOf(means, groups);
-            squares = Arrays.copyOf(squares, groups);
-        }
-
-        /** Adds a value and returns its deviation from the previous mean. {@code count} includes the new value. */
-        double add(double value, long count, int group) {
-            double deviation = value - means[group];
-            means[group] += deviation / count;
-            squares[group] += deviation * (value - means[group]);
-            return deviation;
-        }
-
-        double mean(int group) {
-            return means[group];
-        }
-
-        double squares(int group) {
-            return squares[group];
-        }
-
-        static double number(ColumnVector values, int position) {
-            return Objects.requireNonNull((Number) values.get(position)).doubleValue();
-        }
-    }
 }

@@ -79,7 +79,7 @@ public record Aggregate(
             this.plan = plan;
             this.context = context;
             for (List<Integer> set : plan.groupingSets()) {
-                tables.add(new GroupTable(plan, set, context.memory()));
+                tables.add(new GroupTable(plan, set, context));
             }
             this.input = plan.input().open(context);
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.planner.function.AggregateFunction;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,17 +33,14 @@ public record AggregateCall(
         return new AggregateCall(function, List.of(arguments), false, NO_FILTER, List.of(), type);
     }
 
-    /** Returns the input columns that DISTINCT compares. The separator of LISTAGG is not compared. */
-    public int[] distinctColumns() {
-        int count = function == AggregateFunction.LISTAGG ? 1 : arguments.size();
-        return arguments.stream().limit(count).mapToInt(Integer::intValue).toArray();
-    }
+/** Returns the input columns that DISTINCT compares. */
+public int[] distinctColumns() { return arguments.stream().mapToInt(Integer::intValue).toArray(); }
 
     /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
         IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
-            case LISTAGG, PERCENTILE_CONT, PERCENTILE_DISC, MODE -> true;
+            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT, PERCENTILE_CONT, PERCENTILE_DISC, MODE, HYPOTHETICAL_RANK, HYPOTHETICAL_DENSE_RANK, HYPOTHETICAL_PERCENT_RANK, HYPOTHETICAL_CUME_DIST -> true;
             default -> false;
         };
         return ordered

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.exec.ExecutionContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,10 +38,10 @@ final class GroupTable implements AutoCloseable {
     private long reservedBytes;
 
     /** Creates the table for a grouping set, specified as indexes into the plan's grouping columns. */
-    GroupTable(Aggregate plan, List<Integer> set, MemoryBudget memory) {
+    GroupTable(Aggregate plan, List<Integer> set, ExecutionContext context) {
         this.plan = plan;
         this.inputTypes = plan.input().outputTypes();
-        this.memory = memory;
+        this.memory = context.memory();
         this.columns = set.stream()
                 .mapToInt(position -> plan.groupColumns().get(position))
                 .toArray();
@@ -52,7 +54,7 @@ final class GroupTable implements AutoCloseable {
         for (int i = 0; i < accumulators.length; i++) {
             AggregateCall call = plan.calls().get(i);
             if (call.function() != AggregateFunction.GROUPING && call.function() != AggregateFunction.GROUP_ID) {
-                accumulators[i] = Accumulators.of(call, inputTypes, memory);
+                accumulators[i] = Accumulators.of(call, inputTypes, context);
                 distinct[i] = call.distinct() ? KeyTable.of(distinctKeyTypes(call), memory, NAME) : null;
             }
         }
@@ -142,7 +144,7 @@ final class GroupTable implements AutoCloseable {
         return batch.select(selection, count);
     }
 
-    /** Selects the rows whose arguments are non-NULL and have not occurred in their group before. */
+    /** Selects the rows whose arguments have not occurred in their group before. */
     private static Batch distinct(Batch rows, AggregateCall call, KeyTable seen, int[] groupOf) {
         int[] arguments = call.distinctColumns();
         ColumnVector[] key = new ColumnVector[arguments.length + 1];
@@ -157,21 +159,14 @@ final class GroupTable implements AutoCloseable {
             int position = rows.position(row);
             group.values()[position] = groupOf[position];
             int previousSize = seen.size();
-            if (!hasNull(key, position) && seen.add(key, position) == previousSize) {
+            if ( seen.add(key, position) == previousSize) {
                 selection[count++] = position;
             }
         }
         return rows.select(selection, count);
     }
 
-    private static boolean hasNull(ColumnVector[] vectors, int position) {
-        for (ColumnVector vector : vectors) {
-            if (vector.isNull(position)) {
-                return true;
-            }
-        }
-        return false;
-    }
+
 
     /** Copies one key column for a range of groups. */
     void writeKeyColumn(int columnOfSet, int from, int count, ColumnVector destination) {

@@ -75,7 +75,7 @@ public record TopN(
                     ? new TiesOperator(sorted, input.outputTypes(), keys, skipped, fetched)
                     : new Limit.LimitOperator(sorted, skipped, fetched);
         }
-        return new TopNOperator(input.open(context), input.outputTypes(), keys, (int) skipped, (int) fetched, context);
+        Operator rows = input.open(context); try { return new TopNOperator(rows, input.outputTypes(), keys, (int) skipped, (int) fetched, context); } catch (RuntimeException e) { rows.close(); throw e; }
     }
 
     /**

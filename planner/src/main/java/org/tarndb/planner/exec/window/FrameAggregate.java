@@ -50,7 +50,7 @@ final class FrameAggregate {
     }
 
     private Accumulator newAccumulator() {
-        Accumulator created = Accumulators.of(call, inputTypes, context.memory());
+        Accumulator created = Accumulators.of(call, inputTypes, context);
         created.ensureCapacity(1);
         if (call.distinct()) {
             List<ComparisonType> commonTypes = KeyTable.comparisonTypes(
@@ -60,10 +60,11 @@ final class FrameAggregate {
         return created;
     }
 
-    /** Writes the aggregate over a row's frame to a vector position. */
+    /** Writes the aggregate over a row's frame to a vector position. Rows and positions must be consecutive. */
     void evaluate(int row, ColumnVector destination, int position) {
         int from = frames.start(row);
         int to = Math.max(from, frames.end(row));
+if (row > 0 && !frames.hasExclusion() && from == start && to == end) { destination.copy(position, destination, position - 1); return; }
         if (frames.hasExclusion() || from != start || to < end) {
             context.cancellation().throwIfCancelled();
             release();
@@ -95,11 +96,7 @@ final class FrameAggregate {
 
     private boolean isNew(KeyTable table, int row) {
         ColumnVector[] arguments = vectors(row, distinctColumns);
-        for (ColumnVector argument : arguments) {
-            if (argument.isNull(partition.position(row))) {
-                return false;
-            }
-        }
+
         int before = table.size();
         return table.add(arguments, partition.position(row)) == before;
     }

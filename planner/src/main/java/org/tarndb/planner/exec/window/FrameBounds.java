@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.window;
 
-import org.tarndb.planner.function.Intrinsic;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -12,14 +11,12 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.ComparisonType;
-import org.tarndb.planner.function.Function;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The window frame boundaries for the rows of one partition. A frame consists of the rows from {@link #start}
@@ -59,7 +56,7 @@ final class FrameBounds {
 
     static TarnException invalidOffset(@Nullable Object value) {
         return new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE, "frame offset must not be " + (value == null ? "null" : "negative"));
+                value == null ? ErrorCode.NULL_VALUE_NOT_ALLOWED : ErrorCode.INVALID_FRAME_OFFSET, "frame offset must not be " + (value == null ? "null" : "negative"));
     }
 
     int start(int row) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.window;
 
+import org.tarndb.planner.vector.ObjectVector;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
         private final ColumnVector[] results;
 
         private int emitted;
-        private long reservedBytes;
+        
 
         WindowOperator(Window plan, ExecutionContext context) {
             this.plan = plan;
@@ -114,8 +115,7 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
                 context.cancellation().throwIfCancelled();
                 rows.append(batch);
             }
-            reservedBytes = 9L * rows.size() * results.length;
-            context.memory().reserve(reservedBytes, NAME);
+            rows.reserve(9L * rows.size() * results.length);
             for (int i = 0; i < results.length; i++) {
                 results[i] = ColumnVector.of(plan.calls().get(i).type().representation(), rows.size());
             }
@@ -150,7 +150,7 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
             if (call.aggregate() == null) {
                 WindowEvaluator evaluator = new WindowEvaluator(call, partition, frames);
                 for (int row = 0; row < partition.size(); row++) {
-                    evaluator.evaluate(row, destination, partition.sortedIndex(row));
+                    pollCancellation(row); evaluator.evaluate(row, destination, partition.sortedIndex(row));
                 }
                 return;
             }
@@ -158,19 +158,24 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
                     new FrameAggregate(call.aggregate(), plan.input().outputTypes(), partition, frames, context);
             try {
                 for (int row = 0; row < partition.size(); row++) {
-                    aggregate.evaluate(row, destination, partition.sortedIndex(row));
+                    pollCancellation(row); aggregate.evaluate(row, destination, partition.sortedIndex(row)); reserveResult(call.type(), destination, partition.sortedIndex(row));
                 }
             } finally {
                 aggregate.release();
             }
         }
 
-        @Override
+        private void pollCancellation(int row) { if (row % Batch.CAPACITY == 0) { context.cancellation().throwIfCancelled(); } }
+
+/** Accounts for an aggregate result, such as a running array, unless the previous row shares it. */
+private void reserveResult(SqlType type, ColumnVector vector, int position) { Object value = vector instanceof ObjectVector ? vector.get(position) : null;
+if (value != null && (position == 0 || value != vector.get(position - 1))) { rows.reserve(type.heapBytes(value)); } }
+
+@Override
         public void close() {
             input.close();
             rows.close();
-            context.memory().release(reservedBytes);
-            reservedBytes = 0;
+            
         }
     }
 }

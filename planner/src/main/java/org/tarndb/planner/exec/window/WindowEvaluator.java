@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.window;
 
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
@@ -67,7 +68,7 @@ final class WindowEvaluator {
 
     /** Computes NTILE. The first {@code size % buckets} buckets get one extra row. */
     private void ntile(int row, ColumnVector destination, int position) {
-        Object value = partition.value(row, argument(0));
+        Object value = partition.value(0, argument(0));
         if (value == null) {
             destination.setNull(position);
             return;
@@ -88,7 +89,7 @@ final class WindowEvaluator {
         long count = ((Number) value).longValue();
         if (count <= 0) {
             throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "argument of " + call.function() + " must be greater than zero");
+                    call.function() == WindowFunction.NTILE ? ErrorCode.INVALID_ARGUMENT_FOR_NTILE : ErrorCode.INVALID_ARGUMENT_FOR_NTH_VALUE, "argument of " + call.function() + " must be greater than zero");
         }
         return count;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.aggregate;
 
+import org.tarndb.planner.function.AggregateFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -175,9 +176,9 @@ class AggregateTest {
         TestRows input = TestRows.of(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.VARCHAR, SqlType.DOUBLE), rows);
         List<SortKey> byNumber = List.of(new SortKey(1, false, true));
         List<AggregateCall> calls = List.of(
-                orderedCall(AggregateFunction.LISTAGG, List.of(0, 2), false, byNumber, SqlType.VARCHAR),
+                orderedCall(AggregateFunction.STRING_AGG, List.of(0, 2), false, byNumber, SqlType.VARCHAR),
                 orderedCall(
-                        AggregateFunction.LISTAGG,
+                        AggregateFunction.STRING_AGG,
                         List.of(0),
                         true,
                         List.of(new SortKey(0, true, false)),

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.window;
 
+import org.tarndb.planner.function.WindowFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.exec.aggregate.AggregateFunction;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.window.WindowFrame.Bound;
 import org.tarndb.planner.exec.window.WindowFrame.BoundKind;

@@ -1,4 +1,4 @@
-package org.tarndb.planner.exec.window;
+package org.tarndb.planner.function;
 
 /** The window functions. */
 public enum WindowFunction {
@@ -16,6 +16,6 @@ public enum WindowFunction {
     LAST_VALUE,
     /** {@code NTH_VALUE(value, n)}. */
     NTH_VALUE,
-    /** An aggregate function applied to the frame. See {@link WindowCall#aggregate}. */
+    /** An aggregate function applied to the frame.  */
     AGGREGATE
 }
