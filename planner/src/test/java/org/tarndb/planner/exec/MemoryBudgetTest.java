@@ -1,5 +1,11 @@
 package org.tarndb.planner.exec;
 
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.exec.window.Window;
+import org.tarndb.planner.exec.window.WindowCall;
+import org.tarndb.planner.exec.window.WindowFrame;
+import org.tarndb.planner.function.WindowFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -47,7 +53,7 @@ class MemoryBudgetTest {
     }
 
     private static void assertFails(Plan plan, long memoryBytes) {
-        TarnException e = assertThrows(TarnException.class, () -> run(plan, memoryBytes));
+        ExecutionContext context = PlanRunner.context(memoryBytes); TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context)); assertEquals(0, context.memory().usedBytes());
         assertEquals(ErrorCode.OUT_OF_MEMORY, e.code());
         assertFalse(String.valueOf(e.getMessage()).contains("limit of the query"), e.getMessage());
     }
@@ -82,7 +88,17 @@ class MemoryBudgetTest {
         assertFails(topN(texts(1, "x"), 100_000), 300 * KIB);
     }
 
-    private static Plan topN(Plan input, long rows) {
+    /** The inner node reserves its heap when it opens, and releases it only if it is closed. */
+@Test void topNClosesInputIfItCannotOpen() { assertFails(topN(topN(numbers(10), 5), 100_000), 300 * KIB); }
+
+@Test void windowReleasesOnlyWhatItReserved() { WindowCall rank = new WindowCall(WindowFunction.RANK, List.of(), null, WindowFrame.DEFAULT, false, SqlType.BIGINT); assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(rank)), 10 * KIB); }
+
+@Test void windowChargesRunningArrays() { AggregateCall collect = AggregateCall.of(AggregateFunction.ARRAY_AGG, SqlType.array(SqlType.BIGINT), 0);
+WindowCall call = new WindowCall(WindowFunction.AGGREGATE, List.of(0), collect, WindowFrame.DEFAULT, false, collect.type());
+assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(call)), 300 * KIB);
+assertEquals(1024, run(new Window(numbers(1024), List.of(), List.of(), List.of(call)), 300 * KIB).size()); }
+
+private static Plan topN(Plan input, long rows) {
         return TopN.of(input, BY_FIRST, null, new Literal(SqlType.BIGINT, rows), false, rows);
     }
 

@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.window;
 
+import org.tarndb.storage.type.Interval;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.type.TypeKind;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -161,22 +164,26 @@ final class FrameBounds {
                         "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column");
             }
             Object value = offset.value(context);
-            if (value == null || isNegative(value)) {
+            if (value == null || isNegativeOrNaN(value)) {
                 throw FrameBounds.invalidOffset(value);
             }
             SortKey key = plan.order().get(0);
             SqlType keyType = plan.input().outputTypes().get(key.column());
             boolean following = bound.kind() == WindowFrame.BoundKind.FOLLOWING;
-            Expr column = new ColumnRef(0, keyType, true);
+            Expr distance = offset.source();
+if (keyType.kind() == TypeKind.TIME) {
+// A bound must not wrap around at midnight, so times are treated as timestamps on the first day.
+keyType = SqlType.TIMESTAMP; distance = new Literal(SqlType.INTERVAL, Interval.ofMicros(((Interval) value).micros())); }
+Expr column = new ColumnRef(0, keyType, true);
 if (keyType.kind().isInteger()) {
 // A bound may lie outside the range of the key's type.
 column = new CastExpr(column, SqlType.NUMERIC); }
-Expr sum = Call.of(following == key.descending() ? "-" : "+", column, offset.source());
+Expr sum = Call.of(following == key.descending() ? "-" : "+", column, distance);
             return new RangeBound(key, keyType, ExprCompiler.compile(sum), following, context);
         }
 
-        private static boolean isNegative(Object value) {
-            return value instanceof Number number && number.doubleValue() < 0;
+        private static boolean isNegativeOrNaN(Object value) {
+            return value instanceof Interval interval ? interval.compareTo(Interval.ZERO) < 0 : !(((Number) value).doubleValue() >= 0);
         }
 
 

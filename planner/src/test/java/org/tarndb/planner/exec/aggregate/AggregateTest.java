@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
-import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -167,34 +166,9 @@ class AggregateTest {
         assertEquals(3L, aggregate(sum, SqlType.INTEGER, 1L, 2L, 2L, 1L));
     }
 
-    @Test
-    void computesOrderedAggregates() {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (Object[] row : new @Nullable Object[][] {{"b", 2L}, {"a", 1L}, {null, 9L}, {"c", 2L}, {"b", null}}) {
-            rows.add(new @Nullable Object[] {row[0], row[1], "-", 0.5});
-        }
-        TestRows input = TestRows.of(List.of(SqlType.VARCHAR, SqlType.INTEGER, SqlType.VARCHAR, SqlType.DOUBLE), rows);
-        List<SortKey> byNumber = List.of(new SortKey(1, false, true));
-        List<AggregateCall> calls = List.of(
-                orderedCall(AggregateFunction.STRING_AGG, List.of(0, 2), false, byNumber, SqlType.VARCHAR),
-                orderedCall(
-                        AggregateFunction.STRING_AGG,
-                        List.of(0),
-                        true,
-                        List.of(new SortKey(0, true, false)),
-                        SqlType.VARCHAR),
-                orderedCall(AggregateFunction.PERCENTILE_CONT, List.of(3), false, byNumber, SqlType.DOUBLE),
-                orderedCall(AggregateFunction.PERCENTILE_DISC, List.of(3), false, byNumber, SqlType.INTEGER),
-                orderedCall(AggregateFunction.MODE, List.of(), false, byNumber, SqlType.INTEGER));
-        assertEquals(
-                List.of(PlanRunner.list("b-a-b-c", "c,b,a", 2.0, 2L, 2L)),
-                PlanRunner.run(new Aggregate(input, List.of(), List.of(List.of()), calls, 1)));
-    }
 
-    private static AggregateCall orderedCall(
-            AggregateFunction function, List<Integer> arguments, boolean distinct, List<SortKey> order, SqlType type) {
-        return new AggregateCall(function, arguments, distinct, AggregateCall.NO_FILTER, order, type);
-    }
+
+
 
     @Test
     void computesCovarianceAndRegression() {

@@ -265,7 +265,7 @@ class WindowTest {
                 Unit.ROWS, bound(BoundKind.PRECEDING, -1), bound(BoundKind.CURRENT_ROW, 0), Exclusion.NO_OTHERS);
         TarnException e = assertThrows(
                 TarnException.class, () -> runOverKeys(List.of(aggregate(AggregateFunction.SUM, negative, 2)), 1L));
-        assertEquals("22023", e.code().sqlState());
+        assertEquals("22013", e.code().sqlState());
     }
 
     @Test
