@@ -25,7 +25,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "calcite.schema",
             "exec..",
             "expr",
-            "function",
+            "function..",
             "vector",
             "api");
 

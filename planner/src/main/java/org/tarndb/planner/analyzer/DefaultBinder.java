@@ -1,41 +1,33 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.catalog.SearchPath;
 
 /** Binder for column default expressions, which the catalog stores as SQL text. */
 public final class DefaultBinder {
     private DefaultBinder() {}
 
-    /**
-     * Binds a column's default. Binding cannot fail, because DDL accepts only defaults that {@link SimpleBinder}
-     * supports.
-     */
+    /** Binds a column's default outside a statement. */
     public static Expr require(ColumnDef column) {
-        Expr value = bind(column);
-        if (value == null) {
-            throw TarnException.internal(
-                    "could not bind default of column \"" + column.name() + "\": " + column.defaultSql());
-        }
-        return value;
+        return bind(column, BindContext.of(Catalog.empty(), SearchPath.DEFAULT));
     }
 
-    /**
-     * Binds a column's default.
-     *
-     * @return a NULL literal if the column has no default, or null if {@link SimpleBinder} does not support the
-     *     expression
-     */
-    public static @Nullable Expr bind(ColumnDef column) {
+    /** Binds a column's default. Returns a NULL literal if it has none or is computed from other columns. */
+    public static Expr bind(ColumnDef column, BindContext context) {
         String sql = column.defaultSql();
-        return sql == null
-                ? Literal.ofNull(column.type())
-                : new SimpleBinder(null, new ParameterTypes(List.of()))
-                        .bindAssigned(new SqlParser().parseExpression(sql), column.type());
+        if (sql == null || column.isGenerated()) {
+            return Literal.ofNull(column.type());
+        }
+        Expression node = new SqlParser().parseExpression(sql);
+        return context.inStoredSql(() -> context.coercer()
+                .assign(
+                        new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindOperand(node),
+                        column,
+                        node));
     }
 }

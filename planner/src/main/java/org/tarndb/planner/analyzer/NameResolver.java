@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.error.Suggestions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -136,7 +135,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         name,
                         kind == ObjectKind.TYPE ? ErrorCode.UNDEFINED_OBJECT : ErrorCode.UNDEFINED_TABLE,
                         kind.label() + " \"" + name + "\" does not exist")
-                .withHint(Suggestions.didYouMean(resolved.name(), candidates));
+                .withHint(SpellingHints.suggest(resolved.name(), candidates));
     }
 
     /** Creates the error for a name that does not refer to a secondary index. */

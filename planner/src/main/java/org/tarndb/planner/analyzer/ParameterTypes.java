@@ -3,57 +3,48 @@ package org.tarndb.planner.analyzer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The parameter types that {@link SimpleBinder} infers for one statement. Not thread-safe. */
+/** The declared and inferred parameter types of one statement. Not thread-safe. */
 public final class ParameterTypes {
     private final List<@Nullable SqlType> declared;
-    private final List<@Nullable SqlType> types = new ArrayList<>();
+    private final List<SqlType> types = new ArrayList<>();
+    private final List<Integer> uses = new ArrayList<>();
 
-    /**
-     * Starts from the declared types.
-     *
-     * @param declared the types supplied by the caller, by parameter index; null or missing entries are inferred
-     */
+    /** Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. */
     public ParameterTypes(List<@Nullable SqlType> declared) {
         this.declared = declared;
     }
 
-    /** Records and returns a parameter's type: the declared type if there is one, otherwise {@code expected}. */
-    SqlType resolve(int index, SqlType expected) {
-        SqlType type = index < declared.size() ? declared.get(index) : null;
-        type = type == null ? expected : type;
-        set(index, type);
-        return type;
+    /** Returns a reference to a parameter, whose type is UNKNOWN until it is inferred. */
+    ParameterRef use(int index) {
+        uses.add(index);
+        return infer(index, SqlType.UNKNOWN);
     }
 
-    private void set(int index, SqlType type) {
+    /** Gives a parameter a type unless it has one. The type has no modifiers, so that no value is truncated. */
+    public ParameterRef infer(int index, SqlType type) {
         while (types.size() <= index) {
-            types.add(null);
+            SqlType known = types.size() < declared.size() ? declared.get(types.size()) : null;
+            types.add(known == null ? SqlType.UNKNOWN : known);
         }
-        types.set(index, type);
+        if (types.get(index).kind() == TypeKind.UNKNOWN) {
+            types.set(index, type.unconstrained());
+        }
+        return new ParameterRef(index, types.get(index));
     }
 
-    /**
-     * Returns the type for a parameter used where {@code type} is expected. Length and range limits are removed so that
-     * an oversized value is compared or rejected rather than silently truncated.
-     */
-    public static SqlType widen(SqlType type) {
-        return switch (type.kind()) {
-            case SMALLINT, INTEGER -> SqlType.BIGINT;
-            case CHAR, VARCHAR, TEXT -> SqlType.VARCHAR;
-            case BYTEA -> SqlType.BYTEA;
-            case REAL -> SqlType.DOUBLE;
-            case TIME -> SqlType.of(TypeKind.TIME, SqlType.MAX_TIME_PRECISION, 0);
-            case TIMESTAMP -> SqlType.TIMESTAMP;
-            case TIMESTAMP_WITH_TIME_ZONE -> SqlType.TIMESTAMP_TZ;
-            default -> type;
-        };
+    /** Returns the index of each parameter marker that has been bound, in binding order. */
+    public List<Integer> uses() {
+        return List.copyOf(uses);
     }
 
-    /** Returns the types by parameter index. A parameter without an inferred type is VARCHAR. */
+    /** Returns the types by parameter index. A parameter whose type could not be inferred is text. */
     public List<SqlType> toList() {
-        return types.stream().map(type -> type == null ? SqlType.VARCHAR : type).toList();
+        return types.stream()
+                .map(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type)
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.Arrays;
+import java.util.function.Supplier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,5 +32,21 @@ public final class StatementErrors {
                 .withDetail(error.detail())
                 .withHint(error.hint())
                 .withPosition(error.line(), error.column());
+    }
+
+    /** Gives an error the position of a node unless it has one. */
+    public static TarnException locate(Node node, TarnException error) {
+        return error.position() != null || error.code().sqlState().equals(ErrorCode.QUERY_CANCELED.sqlState())
+                ? error
+                : error.withPosition(node.position().line(), node.position().column());
+    }
+
+    /** Runs a step whose errors concern a node. */
+    public static <T> T locate(Node node, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (TarnException e) {
+            throw locate(node, e);
+        }
     }
 }

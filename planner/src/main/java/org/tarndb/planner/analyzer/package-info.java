@@ -1,8 +1,4 @@
-/**
- * Name and type resolution on the syntax tree, without Calcite. The binder covers literals, parameters, the columns of
- * one table and basic operators. It must produce the same results as the Calcite planner, which handles everything
- * else.
- */
+/** Name resolution and the expression binder, which all statements share. Nothing here uses Calcite. */
 @NullMarked
 package org.tarndb.planner.analyzer;
 

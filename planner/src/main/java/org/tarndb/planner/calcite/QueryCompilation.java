@@ -1,255 +1,201 @@
 package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.regex.Pattern;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.prepare.RelOptTableImpl;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.RelRoot;
-import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.runtime.CalciteException;
-import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.schema.Table;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
-import org.tarndb.parser.ast.query.NamedTable.AsOf;
-import org.tarndb.parser.ast.query.TableFunction;
-import org.tarndb.parser.ast.query.TableReference;
-import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.IndexTerms;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.calcite.schema.AsOfVersion;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PointInTime;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.subquery.CteScan;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
-import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
-import org.tarndb.planner.optimizer.rewrite.SubqueryRewriter;
+import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.view.ReadView;
 
-/**
- * The compilation of one statement: translation, validation, conversion to relational algebra, and optimization. Not
- * thread-safe.
- */
-final class QueryCompilation {
-    private static final Pattern DIGITS = Pattern.compile("\\d+");
-    private static final Pattern LAST_DIGITS = Pattern.compile("\\d+$");
+/** The analysis and optimization of the queries in one statement. Not thread-safe. */
+public final class QueryCompilation implements QueryPlanner {
+    private final BindContext context;
+    private final PlanContext sources;
+    private final RelOptCluster cluster = Rels.newCluster();
+    private final Subqueries subqueries = new Subqueries(this);
+    private final List<ReadView> asOfViews = new ArrayList<>();
+    private final Map<RelNode, CommonTableDefinition> commonTableScans = new IdentityHashMap<>();
+    private final Set<SubPlan> subPlans = new LinkedHashSet<>();
+    private Environment environment = Environment.root(this);
+    private int relations;
+    private int workTables;
 
-    private final CatalogSchema schema;
-    private final PlanContext context;
-    private final ParameterInference parameters;
-    private final AsOfResolver asOfVersions;
-    private final SnapshotResolver tableSnapshots;
-    private final Function<TableDef, TableTerms> terms;
-
-    /** Starts compiling a statement. {@code terms} supplies the columns and indexed expressions of each table. */
-    QueryCompilation(CatalogSchema schema, PlanContext context, Function<TableDef, TableTerms> terms) {
-        this(schema, context, new ParameterInference(context.parameterTypes()), terms);
-    }
-
-    /** Starts compiling a statement or a part of one. {@code parameters} is shared by the whole statement. */
-    QueryCompilation(
-            CatalogSchema schema,
-            PlanContext context,
-            ParameterInference parameters,
-            Function<TableDef, TableTerms> terms) {
-        this.schema = schema;
+    public QueryCompilation(BindContext context, PlanContext sources) {
         this.context = context;
-        this.parameters = parameters;
-        this.asOfVersions = new AsOfResolver(schema, context, parameters);
-        this.tableSnapshots = new SnapshotResolver(context);
-        this.terms = terms;
+        this.sources = sources;
     }
 
-    ParameterInference parameters() {
-        return parameters;
+    @Override
+    public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
+        AnalyzedQuery analyzed = new QueryAnalyzer(environment, targets).analyzeTyped(query);
+        Plan plan = optimize(analyzed.toRel(subqueries));
+        return new PlannedQuery(
+                subPlans.isEmpty() ? plan : new WithSubPlans(plan, List.copyOf(subPlans)),
+                OutputColumn.columns(analyzed.columns()));
     }
 
-    Catalog catalog() {
-        return schema.catalog();
+    @Override
+    public void with(With with) {
+        environment = CommonTableDefinition.declare(with, environment);
     }
 
-    /**
-     * Resolves the target table of INSERT, UPDATE or DELETE.
-     *
-     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA or WRONG_OBJECT_TYPE
-     */
-    TableDef target(QualifiedName name) {
-        return TargetResolver.resolve(name, context.schema(), catalog());
+    /** Returns the scope for an expression that is not part of a query. Its subqueries are planned immediately. */
+    public Scope scope(RowScope row, String clause) {
+        return QueryScope.standalone(environment, row, clause);
     }
 
-    /** Returns the column names of a FROM item, or null if they are not known before validation. */
-    @Nullable
-    List<String> columnNames(TableReference leaf) {
-        if (leaf instanceof NamedTable named) {
-            TableDef table = table(named);
-            return table == null
-                    ? null
-                    : table.columns().stream().map(ColumnDef::name).toList();
+    @Override
+    public ExpressionBinder binder(RowScope row, String clause) {
+        return new ExpressionBinder(context, scope(row, clause), clause);
+    }
+
+    @Override
+    public BindContext context() {
+        return context;
+    }
+
+    PlanContext sources() {
+        return sources;
+    }
+
+    RelOptCluster cluster() {
+        return cluster;
+    }
+
+    Subqueries subqueries() {
+        return subqueries;
+    }
+
+    int newWorkTableId() {
+        return workTables++;
+    }
+
+    /** Counts a relation against the limit that stops views and common table expressions from multiplying. */
+    int countRelation() {
+        context.cancellation().throwIfCancelled();
+        BindContext.checkLimit(++relations, BindContext.MAX_EXPANSION, "relational operations");
+        return relations;
+    }
+
+    RelNode scan(Table table) {
+        // Calcite identifies a table by name, but two references may read different versions.
+        List<String> name = List.of("table" + countRelation());
+        return LogicalTableScan.create(
+                cluster,
+                RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null),
+                List.of());
+    }
+
+    RelNode values(List<List<Expr>> rows) {
+        return OperatorRel.leaf(
+                cluster,
+                ValuesScan.of(rows, Exprs.types(rows.get(0))),
+                rows.stream().flatMap(List::stream).toList());
+    }
+
+    /** Creates a scan that is replaced by the table's query if the table turns out not to need materialization. */
+    RelNode scan(CommonTableDefinition table) {
+        RelNode scan = new OperatorRel(
+                cluster,
+                List.of(),
+                table.rel().getRowType(),
+                List.of(),
+                false,
+                inputs -> new CteScan(plan(table.subPlan(), table.rel())));
+        commonTableScans.put(scan, table);
+        return scan;
+    }
+
+    /** Resolves an AS OF clause, whose value is planned as a query of its own. */
+    AsOfVersion version(NamedTable.AsOf node) {
+        PointInTime.Kind kind = node instanceof NamedTable.AsOf.AtCsn ? PointInTime.Kind.CSN : PointInTime.Kind.TIME;
+        Expression value =
+                node instanceof NamedTable.AsOf.AtCsn at ? at.csn() : ((NamedTable.AsOf.SystemTime) node).time();
+        if (value instanceof Parameter parameter) {
+            context.parameters().infer(parameter.index(), PointInTime.type(kind));
         }
-        return leaf instanceof TableFunction function && SnapshotArguments.isSnapshot(function)
-                ? tableSnapshots.relation(function).columnNames()
-                : null;
+        int firstUse = context.parameters().uses().size();
+        Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
+        Plan plan = new QueryCompilation(context, sources).plan(row, List.of()).plan();
+        List<Integer> uses = context.parameters().uses();
+        String text =
+                (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
+        PointInTime point = new PointInTime(plan, kind, uses.subList(firstUse, uses.size()), text);
+        ReadView view = sources.versions().at(point, sources.view());
+        asOfViews.add(view);
+        return new AsOfVersion(point, view);
     }
 
-    /** Looks up a table in the catalog version selected by its AS OF clause. Returns null if it does not exist. */
-    private @Nullable TableDef table(NamedTable table) {
-        AsOf asOf = table.asOf();
-        Catalog catalog =
-                asOf == null ? catalog() : asOfVersions.version(asOf).view().catalog();
-        return catalog.table(fullName(table.name()));
-    }
-
-    private TableName fullName(QualifiedName name) {
-        List<String> parts = name.texts();
-        String schemaName = parts.size() > 1 ? parts.get(parts.size() - 2) : context.schema();
-        return new TableName(schemaName, name.last().text());
-    }
-
-    /**
-     * Returns the Calcite schema path for a table with an AS OF clause.
-     *
-     * @throws TarnException UNDEFINED_TABLE, UNDEFINED_SCHEMA or VERSION_NOT_AVAILABLE
-     */
-    List<String> path(QualifiedName name, AsOf asOf) {
-        TableName full = fullName(name);
-        if (!full.schema().equals(Catalog.INFORMATION_SCHEMA)) {
-            TargetResolver.resolve(
-                    name, context.schema(), asOfVersions.version(asOf).view().catalog());
+    /** Optimizes the query of a subplan unless that has been done. */
+    SubPlan plan(SubPlan subPlan, RelNode query) {
+        if (subPlans.add(subPlan)) {
+            subPlan.setInput(optimize(query));
         }
-        return CatalogSchema.asOfPath(asOfVersions.indexOf(asOf), full);
+        return subPlan;
     }
 
-    /**
-     * Returns the Calcite schema path for a {@code snapshot(...)} call.
-     *
-     * @throws TarnException if the arguments are invalid or the table snapshot cannot be opened
-     */
-    List<String> path(TableFunction snapshot) {
-        return tableSnapshots.path(snapshot);
+    private Plan optimize(RelNode query) {
+        Cancellation cancellation = context.cancellation();
+        TableStatistics statistics = new TableStatistics(
+                sources.view(),
+                asOfViews,
+                table -> IndexTerms.of(table, sources.view().catalog()));
+        RelNode rel = LogicalRules.apply(inline(query), cancellation);
+        rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
+        rel = LogicalRules.apply(ColumnPruner.prune(rel), cancellation);
+        subqueries.planAll(rel);
+        return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
     }
 
-    PlannedQuery plan(QueryPlanner.Translation translation) {
-        SqlNode query = translation.translate(this);
-        query.accept(new ParameterInference.NumericParameters(parameters));
-        Set<String> realNames = collectRealNames(query);
-        SqlToRel conversion = new SqlToRel(
-                schema.with(asOfVersions.versions(), tableSnapshots.relations()), context.schema(), parameters);
-        try {
-            SqlNode validated = conversion.validate(query);
-            RelRoot root = conversion.toRel(validated);
-            Plan plan = optimize(root.project());
-            return new PlannedQuery(
-                    plan, columns(root, conversion.origins(validated), realNames), parameters.resolveAll());
-        } catch (CalciteException e) {
-            throw new ValidationErrors(catalog(), context.schema(), query).translate(e);
-        } catch (TarnException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            // Any other Calcite failure is a bug, and its message would not help the user.
-            throw new TarnException(ErrorCode.INTERNAL_ERROR, "could not plan statement", e)
-                    .withHint("This is a bug in Tarn. Please report it with the statement that caused it.");
-        }
-    }
-
-    /**
-     * Converts a statement to relational algebra without optimizing it.
-     *
-     * @throws TarnException if validation fails
-     */
-    RelNode toRel(QueryPlanner.Translation translation) {
-        SqlNode query = translation.translate(this);
-        SqlToRel conversion = new SqlToRel(schema, context.schema(), parameters);
-        try {
-            return conversion.toRel(conversion.validate(query)).rel;
-        } catch (CalciteException e) {
-            throw new ValidationErrors(catalog(), context.schema(), query).translate(e);
-        }
-    }
-
-    private Plan optimize(RelNode converted) {
-        List<ReadView> asOfViews =
-                asOfVersions.versions().stream().map(AsOfVersion::view).toList();
-        TableStatistics statistics = new TableStatistics(context.view(), asOfViews, terms);
-        RelNode rel = LogicalRules.apply(SubqueryRewriter.rewrite(converted));
-        rel = new JoinOrder(new RowEstimator(statistics)).apply(rel);
-        rel = LogicalRules.apply(ColumnPruner.prune(rel));
-        return new PhysicalPlanner(statistics, new RowEstimator(statistics), context.access()).plan(rel);
-    }
-
-    private static List<ResultColumn> columns(
-            RelRoot root, List<@Nullable List<String>> origins, Set<String> realNames) {
-        List<ResultColumn> columns = new ArrayList<>();
-        List<RelDataTypeField> fields = root.validatedRowType.getFieldList();
-        for (int i = 0; i < fields.size(); i++) {
-            columns.add(column(fields.get(i), i < origins.size() ? origins.get(i) : null, realNames));
-        }
-        return columns;
-    }
-
-    /** Builds the metadata of a result column. {@code origin} ends in schema, table and column, or is null. */
-    private static ResultColumn column(RelDataTypeField field, @Nullable List<String> origin, Set<String> realNames) {
-        SqlType type = TypeMapping.fromCalcite(field.getType());
-        boolean nullable = field.getType().isNullable();
-        if (origin == null || origin.size() < 3) {
-            String label = label(field.getName(), field.getName(), realNames);
-            return new ResultColumn(label, label, type, nullable, null);
-        }
-        int last = origin.size() - 1;
-        String column = origin.get(last);
-        String schema = origin.get(last - 2);
-        TableName table = CatalogSchema.isSnapshotSchema(schema) ? null : new TableName(schema, origin.get(last - 1));
-        return new ResultColumn(label(field.getName(), column, realNames), column, type, nullable, table);
-    }
-
-    /**
-     * Returns the label of a result column. Calcite makes duplicate names unique by appending a number, as in
-     * {@code id0}. This method removes the number unless it is part of a real name.
-     *
-     * @param column the name of the source column, if known
-     * @param realNames the identifiers in the statement and the column names of its tables
-     */
-    private static String label(String name, String column, Set<String> realNames) {
-        if (realNames.contains(name)) {
-            return name;
-        }
-        if (name.startsWith("EXPR$")) { // Calcite's name for an expression without an alias
-            return name.toLowerCase(Locale.ROOT);
-        }
-        if (name.startsWith(column)
-                && DIGITS.matcher(name.substring(column.length())).matches()) {
-            return column;
-        }
-        String unnumbered = LAST_DIGITS.matcher(name).replaceFirst("");
-        return realNames.contains(unnumbered) ? unnumbered : name;
-    }
-
-    private Set<String> collectRealNames(SqlNode query) {
-        Set<String> names = SqlNodes.collectNames(query);
-        Set<String> tables = new HashSet<>(names);
-        addColumns(catalog(), tables, names);
-        tableSnapshots.relations().forEach(relation -> names.addAll(relation.columnNames()));
-        asOfVersions.versions().forEach(version -> addColumns(version.view().catalog(), tables, names));
-        return names;
-    }
-
-    private static void addColumns(Catalog catalog, Set<String> tables, Set<String> names) {
-        for (TableDef table : catalog.tables()) {
-            if (tables.contains(table.name().name())) {
-                table.columns().forEach(column -> names.add(column.name()));
-            }
-        }
+    private RelNode inline(RelNode rel) {
+        countRelation();
+        context.enter();
+        CommonTableDefinition table = commonTableScans.get(rel);
+        RelNode result = table != null && table.isInlined() ? inline(table.rel()) : Rels.mapInputs(rel, this::inline);
+        context.exit();
+        return result;
     }
 }

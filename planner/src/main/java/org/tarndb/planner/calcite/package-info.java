@@ -1,8 +1,4 @@
-/**
- * The bridge to Apache Calcite. It translates Tarn's syntax tree to Calcite's, validates it, converts it to relational
- * algebra and runs the optimizer. {@link org.tarndb.planner.calcite.QueryPlanner} is the entry point, and no Calcite
- * class is loaded until it is first used.
- */
+/** The query analyzer, which builds Calcite's relational algebra from the syntax tree and runs the optimizer. */
 @NullMarked
 package org.tarndb.planner.calcite;
 

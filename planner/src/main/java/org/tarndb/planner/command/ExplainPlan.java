@@ -2,31 +2,34 @@ package org.tarndb.planner.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
  * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
- * statement because their types affect the plan, but it does not require values for them.
+ * statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
  */
-public record ExplainPlan(StatementPlan explained) implements CommandPlan {
+public record ExplainPlan(Explain options, StatementPlan explained, Catalog catalog) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
-
-    /** Throws FEATURE_NOT_SUPPORTED for EXPLAIN ANALYZE. */
-    public static void requireSupported(Explain node) {
-        if (node.analyze()) {
-            throw StatementErrors.unsupported("EXPLAIN ANALYZE", node);
-        }
-    }
 
     @Override
     public List<ResultColumn> columns() {
@@ -40,7 +43,7 @@ public record ExplainPlan(StatementPlan explained) implements CommandPlan {
 
     @Override
     public boolean needsParameters() {
-        return false;
+        return options.analyze();
     }
 
     @Override
@@ -56,9 +59,55 @@ public record ExplainPlan(StatementPlan explained) implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (String line : explained.explain()) {
+        for (String line :
+                options.analyze() ? analyze(session) : explained.explain(new Explainer(options.costs(), false, null))) {
             rows.add(new @Nullable Object[] {line});
         }
         return new ListRows(COLUMNS, rows);
+    }
+
+    private List<String> analyze(SessionControl session) {
+        Profile profile = session.context().startProfile();
+        LongSupplier clock = session.database().env().clock()::nanoTime;
+        long start = clock.getAsLong();
+        execute(session);
+        long nanos = clock.getAsLong() - start;
+        List<String> lines =
+                new ArrayList<>(explained.explain(new Explainer(options.costs(), options.timing(), profile)));
+        if (options.timing()) {
+            lines.add("Execution time: " + Profile.formatTime(nanos));
+        }
+        return lines;
+    }
+
+    private void execute(SessionControl session) {
+        StatementContext context = session.context();
+        if (explained instanceof CommandPlan command) {
+            discard(command.run(session));
+        } else if (explained instanceof QueryPlan query) {
+            discard(query.open(session.view(), context));
+        } else {
+            session.write(scope -> {
+                if (scope.view().catalog() != catalog) {
+                    throw new TarnException(
+                                    ErrorCode.SCHEMA_CHANGED, "the schema changed after the statement was planned")
+                            .withHint("Run the statement again.");
+                }
+                if (explained instanceof DmlPlan dml) {
+                    dml.run(scope, context);
+                } else {
+                    discard(((LockingPlan) explained).open(scope, context));
+                }
+            });
+        }
+    }
+
+    private static void discard(@Nullable Rows rows) {
+        try (rows) {
+            boolean more = rows != null;
+            while (more) {
+                more = Objects.requireNonNull(rows).next();
+            }
+        }
     }
 }

@@ -1,15 +1,11 @@
 package org.tarndb.planner.constraint;
 
-import org.tarndb.planner.function.Intrinsic;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.IsTruth;
-import org.tarndb.parser.ast.expression.IsTruth.TruthValue;
 import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -18,20 +14,12 @@ import org.tarndb.storage.type.SqlType;
  * @param expression evaluates {@code condition IS NOT FALSE}
  */
 public record CheckCondition(CompiledRowExpression expression) {
-    /**
-     * Compiles a condition over the columns of a table. Simple conditions are compiled without loading Calcite.
-     *
-     * @throws TarnException if the expression is invalid; INVALID_DEFINITION if it contains a subquery, an aggregate, a
-     *     parameter or a nondeterministic function
-     */
+    /** Compiles a condition over the columns of a table. See {@link RowExpressionBinder#bindCondition}. */
     public static CheckCondition compile(Expression node, TableDef table) {
-        RowExpressionBinder binder = new RowExpressionBinder(table, "check constraint");
-        BoundRowExpression simple = binder.bindSimpleCondition(node);
-        BoundRowExpression notFalse = simple != null
-                ? new BoundRowExpression(
-                        Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, simple.expr()), simple.columns())
-                : binder.bindWithCalcite(new IsTruth(node, TruthValue.FALSE, true, node.position()));
-        return new CheckCondition(notFalse.compile());
+        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint").bindCondition(node);
+        return new CheckCondition(new BoundRowExpression(
+                        Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, condition.expr()), condition.columns())
+                .compile());
     }
 
     /** Returns the ordinals of the referenced columns. */

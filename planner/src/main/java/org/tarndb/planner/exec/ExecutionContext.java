@@ -1,8 +1,12 @@
 package org.tarndb.planner.exec;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
@@ -12,6 +16,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
@@ -27,12 +32,17 @@ public final class ExecutionContext implements EvaluationContext {
     private final Entropy entropy;
     private final VersionResolver versions;
     private final Bindings bindings;
+    private final ExecutionContext current;
 
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
         private @Nullable Map<Integer, RowBuffer> workTables;
         private long rowGoal = Long.MAX_VALUE;
+        private @Nullable Map<Plan, Object> shared;
+        private final List<Runnable> sharedCleanup = new ArrayList<>();
+        private @Nullable StatementScope scope;
+        private @Nullable Profile profile;
     }
 
     /**
@@ -56,6 +66,7 @@ public final class ExecutionContext implements EvaluationContext {
         this.entropy = entropy;
         this.versions = versions;
         this.bindings = new Bindings();
+        this.current = this;
     }
 
     private ExecutionContext(ExecutionContext original, ReadView view) {
@@ -68,6 +79,7 @@ public final class ExecutionContext implements EvaluationContext {
         this.entropy = original.entropy;
         this.versions = original.versions;
         this.bindings = original.bindings;
+        this.current = original.current;
     }
 
     /** Returns a context for the same execution that reads the database at an earlier point in time. */
@@ -104,7 +116,8 @@ public final class ExecutionContext implements EvaluationContext {
         return parameters;
     }
 
-    @Override public Cancellation cancellation() {
+    @Override
+    public Cancellation cancellation() {
         return cancellation;
     }
 
@@ -166,5 +179,57 @@ public final class ExecutionContext implements EvaluationContext {
             throw TarnException.internal("work table " + id + " is read outside its recursion");
         }
         return rows;
+    }
+
+    /** Returns the context that reads the statement's own snapshot, undoing {@link #at}. */
+    public ExecutionContext current() {
+        return current;
+    }
+
+    /** Returns the state that all users of a subplan share, creating it on first use. */
+    public <T> T shared(Plan subPlan, Class<T> type, Supplier<T> factory) {
+        if (bindings.shared == null) {
+            bindings.shared = new IdentityHashMap<>();
+        }
+        Map<Plan, Object> shared = bindings.shared;
+        Object state = shared.get(subPlan);
+        if (state == null) {
+            state = factory.get();
+            shared.put(subPlan, state);
+        }
+        return type.cast(state);
+    }
+
+    /** Registers an action for {@link #closeShared}. */
+    public void onCloseShared(Runnable cleanup) {
+        bindings.sharedCleanup.add(cleanup);
+    }
+
+    /** Releases the state of all subplans. */
+    public void closeShared() {
+        bindings.sharedCleanup.forEach(Runnable::run);
+        bindings.sharedCleanup.clear();
+        bindings.shared = null;
+    }
+
+    /** Returns the scope in which rows are locked. Throws FEATURE_NOT_SUPPORTED if the statement has none. */
+    public StatementScope scope() {
+        if (bindings.scope == null) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "locking rows is not supported in this statement");
+        }
+        return bindings.scope;
+    }
+
+    public void setScope(StatementScope scope) {
+        bindings.scope = scope;
+    }
+
+    @Nullable
+    Profile profile() {
+        return bindings.profile;
+    }
+
+    public void setProfile(@Nullable Profile profile) {
+        bindings.profile = profile;
     }
 }

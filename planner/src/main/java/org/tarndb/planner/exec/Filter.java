@@ -30,7 +30,7 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new FilterOperator(input.open(context), condition, context);
     }
 

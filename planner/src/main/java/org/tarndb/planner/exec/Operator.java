@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 
@@ -17,4 +18,19 @@ public interface Operator extends AutoCloseable {
     /** Closes the inputs and releases reserved memory. Idempotent. */
     @Override
     void close();
+
+    /** Creates an operator from the implementations of its two methods. */
+    static Operator of(Supplier<@Nullable Batch> next, Runnable close) {
+        return new Operator() {
+            @Override
+            public @Nullable Batch next() {
+                return next.get();
+            }
+
+            @Override
+            public void close() {
+                close.run();
+            }
+        };
+    }
 }

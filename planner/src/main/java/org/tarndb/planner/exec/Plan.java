@@ -18,5 +18,11 @@ public interface Plan {
     double estimatedRows();
 
     /** Starts executing this node. The caller must close the operator, even after an error. */
-    Operator open(ExecutionContext context);
+    default Operator open(ExecutionContext context) {
+        Profile profile = context.profile();
+        return profile == null ? createOperator(context) : profile.open(this, context);
+    }
+
+    /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */
+    Operator createOperator(ExecutionContext context);
 }

@@ -26,9 +26,13 @@ public final class PlanRows implements Rows {
 
     /** Opens a plan. {@code columns} must have one entry per output column. */
     public PlanRows(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        this(plan.open(context), columns, context.cancellation());
+    }
+
+    public PlanRows(Operator operator, List<ResultColumn> columns, Cancellation cancellation) {
         this.columns = columns;
-        this.cancellation = context.cancellation();
-        this.operator = plan.open(context);
+        this.cancellation = cancellation;
+        this.operator = operator;
     }
 
     @Override

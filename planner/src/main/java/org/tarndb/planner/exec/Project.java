@@ -42,7 +42,7 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new ProjectOperator(input.open(context), expressions, context);
     }
 

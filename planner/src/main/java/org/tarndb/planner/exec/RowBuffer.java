@@ -1,7 +1,9 @@
 package org.tarndb.planner.exec;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Representation;
@@ -116,6 +118,13 @@ public final class RowBuffer implements AutoCloseable {
             gather(i, rows, from, count, columns[i]);
         }
         return Batch.of(columns, count);
+    }
+
+    /** Returns an operator over the current rows. Closing it leaves the buffer open. */
+    public Operator scan() {
+        Iterator<Batch> batches =
+                IntStream.range(0, chunkCount()).mapToObj(this::chunk).iterator();
+        return Operator.of(() -> batches.hasNext() ? batches.next() : null, () -> {});
     }
 
     public int chunkCount() {

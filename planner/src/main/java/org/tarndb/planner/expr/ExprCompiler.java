@@ -1,21 +1,19 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.planner.function.ScalarFunction;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function;
-
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The compiler from expressions to trees of vectorized evaluators. No bytecode is generated.
@@ -32,7 +30,12 @@ public final class ExprCompiler {
     }
 
     public static List<CompiledExpr> compileAll(List<? extends Expr> exprs) {
-        return exprs.stream().map(ExprCompiler::compile).toList();
+        // A stream would need several times the stack for deeply nested expressions.
+        List<CompiledExpr> compiled = new ArrayList<>();
+        for (Expr expr : exprs) {
+            compiled.add(compile(expr));
+        }
+        return List.copyOf(compiled);
     }
 
     /** Compiles an expression and converts its result to a comparison type. */
@@ -51,10 +54,10 @@ public final class ExprCompiler {
      * @param node the evaluator for {@code expr}, possibly including a conversion of its result
      */
     static CompiledExpr hoist(Expr expr, CompiledExpr node) {
-        if (RowDependence.variesByRow(expr) || node.isConstant()) {
+        if (node.isConstant() || Exprs.usesColumns(expr) || Exprs.isVolatile(expr)) {
             return node;
         }
-        if (RowDependence.variesByExecution(expr)) {
+        if (Exprs.dependsOnSession(expr)) {
             return new PerBatchEvaluator(node);
         }
         try {
@@ -94,46 +97,20 @@ public final class ExprCompiler {
         if (expr instanceof InSet in) {
             return InSet.compile(in);
         }
-        return compileCall((Call) expr);
+        return expr instanceof CompositeExpr composite ? composite.compile() : compileCall((Call) expr);
     }
 
     private static CompiledExpr compileCall(Call call) {
-        if (call.function() instanceof FunctionDefinition definition) { return new FunctionEvaluator(call, definition.implementation(ScalarFunction.class)); }
-return switch ((Intrinsic) call.function()) {
+        if (call.function() instanceof FunctionDefinition definition) {
+            return new FunctionEvaluator(call, definition.implementation(ScalarFunction.class));
+        }
+        return switch ((Intrinsic) call.function()) {
             case NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE ->
                 new BooleanTestEvaluator(call);
             case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ComparisonEvaluator.of(call);
             case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctEvaluator.of(call);
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.compile(call);
         };
-    }
-
-    /** Checks for whether an expression varies between rows or between executions. */
-    private static final class RowDependence {
-        static boolean variesByRow(Expr expr) {
-            return expr instanceof ColumnRef
-                    || volatility(expr) == Function.Volatility.VOLATILE
-                    || Exprs.children(expr).stream().anyMatch(RowDependence::variesByRow);
-        }
-
-        static boolean variesByExecution(Expr expr) {
-            return expr instanceof ParameterRef
-                    || expr instanceof CorrelationRef
-                    || volatility(expr) != Function.Volatility.IMMUTABLE
-                    || usesZone(expr)
-                    || Exprs.children(expr).stream().anyMatch(RowDependence::variesByExecution);
-        }
-
-        private static Function.Volatility volatility(Expr expr) {
-            return expr instanceof Call call ? call.function().volatility() : Function.Volatility.IMMUTABLE;
-        }
-
-        /** Returns whether the expression may convert a timestamp using the session time zone. */
-        private static boolean usesZone(Expr expr) {
-            return expr.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                    || Exprs.children(expr).stream()
-                            .anyMatch(child -> child.type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE);
-        }
     }
 
     /** A literal or the result of constant folding. */

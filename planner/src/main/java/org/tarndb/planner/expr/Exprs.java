@@ -1,13 +1,18 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.type.Casts;
-import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.tarndb.planner.function.Function;
+import java.util.stream.IntStream;
+import org.tarndb.planner.function.Function.Volatility;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** Utilities for traversing and rewriting expressions. */
@@ -15,6 +20,9 @@ public final class Exprs {
     private Exprs() {}
 
     public static List<Expr> children(Expr expr) {
+        if (expr instanceof CompositeExpr composite) {
+            return composite.children();
+        }
         if (expr instanceof Call call) {
             return call.arguments();
         }
@@ -46,8 +54,11 @@ public final class Exprs {
 
     /** Returns a copy of an expression with a function applied to each direct child. */
     public static Expr mapChildren(Expr expr, UnaryOperator<Expr> operator) {
+        if (expr instanceof CompositeExpr composite) {
+            return composite.withChildren(map(composite.children(), operator));
+        }
         if (expr instanceof Call call) {
-            return new Call(call.function(), map(call.arguments(), operator), call.type(), call.nullable());
+            return Call.of(call.function(), call.type(), map(call.arguments(), operator));
         }
         if (expr instanceof CastExpr cast) {
             return new CastExpr(operator.apply(cast.operand()), cast.type());
@@ -71,15 +82,108 @@ public final class Exprs {
     }
 
     private static List<Expr> map(List<Expr> exprs, UnaryOperator<Expr> operator) {
-        return exprs.stream().map(operator).toList();
+        List<Expr> mapped = new ArrayList<>(exprs);
+        mapped.replaceAll(operator);
+        return mapped;
     }
 
     /** Returns a copy of an expression with its column references renumbered. */
     public static Expr remapColumns(Expr expr, IntUnaryOperator newIndex) {
-        if (expr instanceof ColumnRef column) {
-            return new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable());
+        return replaceColumns(
+                expr, column -> new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable()));
+    }
+
+    public static Expr replaceColumns(Expr expr, Function<ColumnRef, Expr> replacement) {
+        return expr instanceof ColumnRef column
+                ? replacement.apply(column)
+                : mapChildren(expr, child -> replaceColumns(child, replacement));
+    }
+
+    /** Returns whether a test holds for an expression or any of its descendants. */
+    public static boolean contains(Expr expr, Predicate<Expr> test) {
+        if (test.test(expr)) {
+            return true;
         }
-        return mapChildren(expr, child -> remapColumns(child, newIndex));
+        for (Expr child : children(expr)) {
+            if (contains(child, test)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Visits an expression and all of its descendants. */
+    public static void forEach(Expr expr, Consumer<Expr> action) {
+        action.accept(expr);
+        for (Expr child : children(expr)) {
+            forEach(child, action);
+        }
+    }
+
+    /** Returns the number of nodes. */
+    public static int size(Expr expr) {
+        int size = 1;
+        for (Expr child : children(expr)) {
+            size += size(child);
+        }
+        return size;
+    }
+
+    public static boolean usesColumns(Expr expr) {
+        return contains(expr, ColumnRef.class::isInstance);
+    }
+
+    public static boolean isVolatile(Expr expr) {
+        return contains(expr, part -> volatility(part) == Volatility.VOLATILE);
+    }
+
+    private static Volatility volatility(Expr node) {
+        if (node instanceof CompositeExpr composite) {
+            return composite.volatility();
+        }
+        return node instanceof Call call ? call.function().volatility() : Volatility.IMMUTABLE;
+    }
+
+    public static List<SqlType> types(List<Expr> exprs) {
+        return exprs.stream().map(Expr::type).toList();
+    }
+
+    /** Returns references to consecutive nullable columns, starting at {@code offset}. */
+    public static List<Expr> columns(List<SqlType> types, int offset) {
+        return IntStream.range(0, types.size())
+                .<Expr>mapToObj(i -> new ColumnRef(offset + i, types.get(i), true))
+                .toList();
+    }
+
+    /** Returns whether expressions are exactly the columns of an input, in order. */
+    public static boolean isIdentity(List<Expr> exprs, int inputWidth) {
+        return exprs.size() == inputWidth
+                && IntStream.range(0, inputWidth)
+                        .allMatch(i -> exprs.get(i) instanceof ColumnRef column && column.index() == i);
+    }
+
+    /** Splits a condition at its top-level ANDs. TRUE has no conjuncts. */
+    public static List<Expr> conjuncts(Expr condition) {
+        if (condition instanceof Logical and && and.kind() == Logical.Kind.AND) {
+            return and.operands().stream()
+                    .flatMap(operand -> conjuncts(operand).stream())
+                    .toList();
+        }
+        return Literal.TRUE.equals(condition) ? List.of() : List.of(condition);
+    }
+
+    /** Negates a condition, using the opposite operator if there is one. */
+    public static Expr not(Expr condition) {
+        if (condition instanceof Call call && call.function() instanceof Intrinsic operator) {
+            if (operator == Intrinsic.NOT) {
+                return call.arguments().get(0);
+            }
+            Intrinsic opposite = NormalForm.negated(operator);
+            if (opposite != null) {
+                return Call.of(opposite, SqlType.BOOLEAN, call.arguments());
+            }
+        }
+        return Call.of(Intrinsic.NOT, SqlType.BOOLEAN, condition);
     }
 
     /** Collects the indexes of the columns that an expression reads. */
@@ -95,18 +199,20 @@ public final class Exprs {
      * the session time zone. The check is conservative: false guarantees that it does not.
      */
     public static boolean dependsOnSession(Expr expr) {
-        return nodeDependsOnSession(expr) || children(expr).stream().anyMatch(Exprs::dependsOnSession);
+        return contains(expr, Exprs::nodeDependsOnSession);
     }
 
     private static boolean nodeDependsOnSession(Expr expr) {
-        if (expr instanceof ParameterRef || expr instanceof CorrelationRef) {
+        if (expr instanceof ParameterRef
+                || expr instanceof CorrelationRef
+                || volatility(expr) != Volatility.IMMUTABLE) {
             return true;
         }
         if (expr instanceof CastExpr cast) {
             return Casts.dependsOnZone(cast.operand().type(), cast.type());
         }
         if (expr instanceof Call call) {
-            return call.function().volatility() != Function.Volatility.IMMUTABLE || (call.function() instanceof Intrinsic && mixesZoned(call.arguments()));
+            return call.function() instanceof Intrinsic && mixesZoned(call.arguments());
         }
         if (expr instanceof Case || expr instanceof Coalesce) {
             return children(expr).stream()
@@ -116,8 +222,6 @@ public final class Exprs {
         }
         return expr instanceof InSet && mixesZoned(children(expr));
     }
-
-    
 
     /** Returns whether a timestamp with time zone is mixed with a value that is converted using the session zone. */
     private static boolean mixesZoned(List<Expr> exprs) {

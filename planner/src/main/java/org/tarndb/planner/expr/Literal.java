@@ -1,5 +1,7 @@
 package org.tarndb.planner.expr;
 
+import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
@@ -24,5 +26,15 @@ public record Literal(SqlType type, @Nullable Object value) implements Expr {
     @Override
     public String toString() {
         return type.literal(value);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Literal that && type.equals(that.type) && Objects.deepEquals(value, that.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.expr;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -16,8 +17,13 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
         OR
     }
 
+    /** Creates the expression, merging operands that have the same operator. */
     public Logical {
-        operands = List.copyOf(operands);
+        operands = operands.stream()
+                .flatMap(operand -> operand instanceof Logical inner && inner.kind == kind
+                        ? inner.operands.stream()
+                        : Stream.of(operand))
+                .toList();
     }
 
     /** Returns the conjunction of the operands, or TRUE if there are none. */

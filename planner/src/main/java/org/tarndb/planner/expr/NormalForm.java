@@ -1,14 +1,10 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Intrinsic;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -34,13 +30,17 @@ public final class NormalForm {
         if (inner instanceof Logical logical) {
             return ofLogical(logical);
         }
-        return inner instanceof CastExpr cast ? ofCast(cast) : inner;
+        return inner instanceof CastExpr cast ? foldCast(cast) : inner;
     }
 
     private static Expr ofCall(Call call) {
         List<Expr> arguments = call.arguments();
-        if (!(call.function() instanceof Intrinsic function)) { return new Call(call.function(), arguments, call.type(), true); }
-if (function == Intrinsic.NOT && arguments.get(0) instanceof Call inner && inner.function() instanceof Intrinsic test) {
+        if (!(call.function() instanceof Intrinsic function)) {
+            return new Call(call.function(), arguments, call.type(), true);
+        }
+        if (function == Intrinsic.NOT
+                && arguments.get(0) instanceof Call inner
+                && inner.function() instanceof Intrinsic test) {
             Intrinsic negated = negated(test);
             if (negated != null) {
                 return ofCall(new Call(negated, inner.arguments(), inner.type(), true));
@@ -62,7 +62,7 @@ if (function == Intrinsic.NOT && arguments.get(0) instanceof Call inner && inner
                 function, List.of(call.arguments().get(1), call.arguments().get(0)), call.type(), true);
     }
 
-    private static @Nullable Intrinsic negated(Intrinsic function) {
+    static @Nullable Intrinsic negated(Intrinsic function) {
         return switch (function) {
             case EQUAL -> Intrinsic.NOT_EQUAL;
             case NOT_EQUAL -> Intrinsic.EQUAL;
@@ -83,21 +83,12 @@ if (function == Intrinsic.NOT && arguments.get(0) instanceof Call inner && inner
     }
 
     private static Expr ofLogical(Logical logical) {
-        Set<Expr> operands = new LinkedHashSet<>();
-        for (Expr operand : logical.operands()) {
-            if (operand instanceof Logical inner && inner.kind() == logical.kind()) {
-                operands.addAll(inner.operands());
-            } else {
-                operands.add(operand);
-            }
-        }
-        List<Expr> sorted = new ArrayList<>(operands);
-        sorted.sort(ORDER);
+        List<Expr> sorted = logical.operands().stream().distinct().sorted(ORDER).toList();
         return sorted.size() == 1 ? sorted.get(0) : new Logical(logical.kind(), sorted);
     }
 
     /** Removes a redundant cast, and folds the cast of a literal unless it fails or depends on the session. */
-    private static Expr ofCast(CastExpr cast) {
+    public static Expr foldCast(CastExpr cast) {
         if (cast.operand().type().equals(cast.type())) {
             return cast.operand();
         }

@@ -12,6 +12,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
+import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A join condition split into hash keys and a residual.
@@ -21,7 +24,7 @@ import org.tarndb.planner.exec.join.JoinKind;
  */
 record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> residual) {
     static JoinCondition of(Join join) {
-        int leftFields = join.getLeft().getRowType().getFieldCount();
+        int leftFields = Rels.width(join.getLeft());
         List<RexNode> conjuncts = RelOptUtil.conjunctions(join.getCondition());
         JoinKind kind = kindOf(join.getJoinType());
         HashJoin.Key notIn =
@@ -42,7 +45,7 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
         return new JoinCondition(kind, keys, rest);
     }
 
-    private static JoinKind kindOf(JoinRelType type) {
+    static JoinKind kindOf(JoinRelType type) {
         return switch (type) {
             case INNER -> JoinKind.INNER;
             case LEFT -> JoinKind.LEFT;
@@ -86,5 +89,14 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
         return keys.stream()
                 .map(key -> new HashJoin.Key(key.right(), key.left(), key.nullsMatch()))
                 .toList();
+    }
+
+    /** Returns whether the condition consists of keys for which a left value equals at most one distinct right value. */
+    boolean hasOnlyExactKeys(Join join) {
+        List<SqlType> left = Rels.types(join.getLeft());
+        List<SqlType> right = Rels.types(join.getRight());
+        return residual.isEmpty()
+                && !keys.isEmpty()
+                && keys.stream().allMatch(key -> KeyBounds.isSearchable(right.get(key.right()), left.get(key.left())));
     }
 }

@@ -1,32 +1,33 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
-import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
@@ -36,20 +37,21 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
  */
 final class JoinPlanner {
     private final PhysicalPlanner planner;
+    /** The correlation variable for the index nested loop candidates of each join. */
+    private final Map<Join, Integer> variables = new IdentityHashMap<>();
 
     JoinPlanner(PhysicalPlanner planner) {
         this.planner = planner;
     }
 
     /** The inputs shared by all candidate plans for one join. */
-    private record Request(
-            Join join, JoinCondition condition, RequiredProperties required, CorrelationScope scope, double rows) {
+    private record Request(Join join, JoinCondition condition, RequiredProperties required, double rows) {
         int leftFields() {
-            return join.getLeft().getRowType().getFieldCount();
+            return Rels.width(join.getLeft());
         }
 
         int rightFields() {
-            return join.getRight().getRowType().getFieldCount();
+            return Rels.width(join.getRight());
         }
 
         /** Returns the fraction of the result that the parent is expected to read. */
@@ -58,13 +60,9 @@ final class JoinPlanner {
         }
     }
 
-    Candidate planJoin(Join join, RequiredProperties required, CorrelationScope scope) {
+    Candidate planJoin(Join join, RequiredProperties required) {
         Request request = new Request(
-                join,
-                JoinCondition.of(join),
-                required,
-                scope,
-                planner.estimator().rows(join));
+                join, JoinCondition.of(join), required, planner.estimator().rows(join));
         List<Candidate> candidates = new ArrayList<>();
         JoinKind kind = request.condition.kind();
         JoinKind swapped = swapSides(kind);
@@ -82,7 +80,27 @@ final class JoinPlanner {
         if (swapped != null && supportsCorrelation(swapped)) {
             addLookup(request, true, swapped, candidates);
         }
+        if (kind == JoinKind.SEMI && isSearchable(join.getLeft()) && request.condition.hasOnlyExactKeys(join)) {
+            candidates.add(planner.plan(joinDistinct(request), required));
+        }
         return cheapest(candidates, required);
+    }
+
+    /** Rewrites a semi join as an inner join with the distinct right keys, which can then search the left table. */
+    private static RelNode joinDistinct(Request request) {
+        int leftFields = request.leftFields();
+        ImmutableBitSet keys = ImmutableBitSet.of(
+                request.condition.keys().stream().map(HashJoin.Key::right).toList());
+        RexNode condition = Rels.remapFields(
+                request.join.getCondition(),
+                field -> field < leftFields ? field : leftFields + keys.indexOf(field - leftFields));
+        return Rels.firstColumns(
+                Rels.join(
+                        request.join.getLeft(),
+                        Rels.aggregate(request.join.getRight(), keys, List.of()),
+                        condition,
+                        JoinRelType.INNER),
+                leftFields);
     }
 
     static Candidate cheapest(List<Candidate> candidates, RequiredProperties required) {
@@ -121,7 +139,7 @@ final class JoinPlanner {
     /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */
     private Candidate hash(Request request, boolean swap, JoinKind kind) {
         Candidate outer = planOuter(request, swap, preservesOrder(kind));
-        Candidate inner = planner.plan(side(request, !swap), RequiredProperties.NONE, request.scope);
+        Candidate inner = planner.plan(side(request, !swap), RequiredProperties.NONE);
         List<HashJoin.Key> keys = swap ? request.condition.swappedKeys() : request.condition.keys();
         Plan plan = HashJoin.of(
                 outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind));
@@ -137,7 +155,7 @@ final class JoinPlanner {
     private Candidate nestedLoop(Request request) {
         JoinKind kind = request.condition.kind();
         Candidate outer = planOuter(request, false, preservesOrder(kind));
-        Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE, request.scope);
+        Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE);
         Plan plan = NestedLoopJoin.of(
                 outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind));
         double cost = outer.cost()
@@ -158,12 +176,13 @@ final class JoinPlanner {
     /** Plans the streamed input, passing down the required order if it involves only that input's columns. */
     private Candidate planOuter(Request request, boolean swap, boolean preservesOrder) {
         RelNode side = side(request, swap);
-        RequiredProperties required =
-                new RequiredProperties(List.of(), planner.estimator().rows(side) * request.fractionRead());
+        RequiredProperties required = request.fractionRead() == 1
+                ? RequiredProperties.NONE
+                : new RequiredProperties(List.of(), planner.estimator().rows(side) * request.fractionRead());
         boolean orderLost = false;
         if (request.required.hasOrder()) {
             int offset = swap ? request.leftFields() : 0;
-            int count = side.getRowType().getFieldCount();
+            int count = Rels.width(side);
             boolean canPushOrder = preservesOrder
                     && request.required.order().stream()
                             .allMatch(key -> key.column() >= offset && key.column() < offset + count);
@@ -176,9 +195,9 @@ final class JoinPlanner {
                 orderLost = true;
             }
         }
-        Candidate outer = planner.plan(side, required, request.scope);
+        Candidate outer = planner.plan(side, required);
         if (!outer.ordered() && required.rows() < outer.rows()) {
-            outer = planner.plan(side, RequiredProperties.NONE, request.scope);
+            outer = planner.plan(side, RequiredProperties.NONE);
             orderLost = true;
         }
         return orderLost ? new Candidate(outer.plan(), outer.cost(), false) : outer;
@@ -191,7 +210,7 @@ final class JoinPlanner {
         IntUnaryOperator columns = swap
                 ? field -> field < request.leftFields() ? field + request.rightFields() : field - request.leftFields()
                 : IntUnaryOperator.identity();
-        return Logical.and(new RexToExpr(request.scope, columns).convertAll(request.condition.residual()));
+        return Logical.and(Rexes.toExpr(request.condition.residual(), columns));
     }
 
     /** Creates the candidate, restoring the original column order if the inputs were swapped. */
@@ -215,73 +234,63 @@ final class JoinPlanner {
         if (!isSearchable(inner) || request.join.getCondition().isAlwaysTrue()) {
             return;
         }
-        CorrelationId variable = request.join.getCluster().createCorrel();
-        List<RexNode> conditions = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(request.join.getCondition())) {
-            conditions.add(toInnerFilter(request, conjunct, swap, variable));
-        }
-        CorrelationScope scope = request.scope.bind(variable);
-        Candidate matches = planner.plan(Rels.filter(inner, conditions), RequiredProperties.NONE, scope);
+        int variable = variables.computeIfAbsent(
+                request.join, join -> join.getCluster().createCorrel().getId());
+        Candidate matches =
+                planner.plan(Rels.filter(inner, toInnerFilter(request, swap, variable)), RequiredProperties.NONE);
         Candidate outer = planOuter(request, swap, true);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                outer.plan(), matches.plan(), kind, scope.id(), rows(request, outer, kind));
+                outer.plan(), matches.plan(), kind, variable, rows(request, outer, kind));
         double cost = outer.cost() + outer.rows() * request.fractionRead() * (Cost.REOPEN + matches.cost());
         candidates.add(finish(request, swap, plan, cost, outer.ordered()));
     }
 
-    private static boolean isSearchable(RelNode rel) {
+    /** Returns whether a relation is a table that can be searched repeatedly with the same results. */
+    static boolean isSearchable(RelNode rel) {
         RelNode node = rel;
-        while (node instanceof Filter || (node instanceof Project project && !project.containsOver())) {
+        while ((node instanceof Filter || node instanceof Project) && !Rels.isVolatile(node)) {
             node = node.getInput(0);
         }
         return node instanceof TableScan scan && scan.getTable().unwrap(CatalogTable.class) != null;
     }
 
     /** Rewrites a join condition as a filter on the inner input that reads the outer row from a variable. */
-    private static RexNode toInnerFilter(Request request, RexNode conjunct, boolean swap, CorrelationId variable) {
-        int leftFields = request.leftFields();
-        return conjunct.accept(new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef input) {
-                boolean right = input.getIndex() >= leftFields;
-                int index = right ? input.getIndex() - leftFields : input.getIndex();
-                RexNode field = new RexInputRef(index, input.getType());
-                return right == swap ? Rels.toCorrelated(field, side(request, swap), variable) : field;
-            }
+    private static Expr toInnerFilter(Request request, boolean swap, int variable) {
+        return Exprs.replaceColumns(Rexes.toExpr(request.join.getCondition()), column -> {
+            boolean right = column.index() >= request.leftFields();
+            int index = right ? column.index() - request.leftFields() : column.index();
+            return right == swap
+                    ? new CorrelationRef(variable, index, column.type(), true)
+                    : new ColumnRef(index, column.type(), true);
         });
     }
 
-    Candidate planCorrelate(Correlate correlate, RequiredProperties required, CorrelationScope scope) {
+    Candidate planCorrelate(Correlate correlate, RequiredProperties required) {
         List<Candidate> candidates = new ArrayList<>();
-        candidates.add(asCorrelate(correlate, required, scope));
+        candidates.add(asCorrelate(correlate, required));
         RelNode join = Decorrelator.decorrelate(correlate);
         if (join != null) {
-            candidates.add(planner.plan(join, required, scope));
+            candidates.add(planner.plan(join, required));
         }
         return cheapest(candidates, required);
     }
 
-    private Candidate asCorrelate(Correlate correlate, RequiredProperties required, CorrelationScope scope) {
-        int leftFields = correlate.getLeft().getRowType().getFieldCount();
+    private Candidate asCorrelate(Correlate correlate, RequiredProperties required) {
+        int leftFields = Rels.width(correlate.getLeft());
         boolean canPushOrder = required.order().stream().allMatch(key -> key.column() < leftFields);
         double rows = planner.estimator().rows(correlate);
-        Candidate left = planner.plan(
-                correlate.getLeft(), canPushOrder ? required.withoutRowLimit() : RequiredProperties.NONE, scope);
-        CorrelationScope inner = scope.bind(correlate.getCorrelationId());
-        Candidate right = planner.plan(correlate.getRight(), RequiredProperties.NONE, inner);
+        Candidate left =
+                planner.plan(correlate.getLeft(), canPushOrder ? required.withoutRowLimit() : RequiredProperties.NONE);
+
+        Candidate right = planner.plan(correlate.getRight(), RequiredProperties.NONE);
         double fraction = rows <= 0 ? 1 : Math.min(1, required.rows() / rows);
         Plan plan = new org.tarndb.planner.exec.join.Correlate(
-                left.plan(), right.plan(), kindOf(correlate.getJoinType()), inner.id(), rows);
+                left.plan(),
+                right.plan(),
+                JoinCondition.kindOf(correlate.getJoinType()),
+                correlate.getCorrelationId().getId(),
+                rows);
         double cost = left.cost() + left.rows() * fraction * (Cost.REOPEN + right.cost());
         return new Candidate(plan, cost, canPushOrder && left.ordered());
-    }
-
-    private static JoinKind kindOf(JoinRelType type) {
-        return switch (type) {
-            case LEFT -> JoinKind.LEFT;
-            case SEMI -> JoinKind.SEMI;
-            case ANTI -> JoinKind.ANTI;
-            default -> JoinKind.INNER;
-        };
     }
 }

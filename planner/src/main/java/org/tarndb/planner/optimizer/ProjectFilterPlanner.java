@@ -2,32 +2,28 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
-import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
-import org.tarndb.planner.optimizer.predicate.RexFields;
-import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.TarnException;
@@ -39,56 +35,54 @@ import org.tarndb.storage.type.SqlType;
  */
 final class ProjectFilterPlanner {
     private final PhysicalPlanner planner;
-    private final WindowPlanner windows;
 
     ProjectFilterPlanner(PhysicalPlanner planner) {
         this.planner = planner;
-        this.windows = new WindowPlanner(planner);
     }
 
-    Candidate plan(RelNode rel, RequiredProperties required, CorrelationScope scope) {
+    Candidate plan(RelNode rel, RequiredProperties required) {
         if (rel instanceof Project project) {
-            return project(project, required, scope);
+            return project(project, required);
         }
         List<RexNode> conjuncts = new ArrayList<>();
         RelNode source = collectFilters(rel, conjuncts);
         if (source instanceof TableScan scan) {
-            ImmutableBitSet all = ImmutableBitSet.range(scan.getRowType().getFieldCount());
-            return scan(scan, conjuncts, all.asList(), all, required, scope);
+            ImmutableBitSet all = ImmutableBitSet.range(Rels.width(scan));
+            return scan(scan, conjuncts, all.asList(), all, required);
         }
-        return filter(rel, source, conjuncts, required, scope);
+        return filter(rel, source, conjuncts, required);
     }
 
     /** Collects the conjuncts of consecutive filters and returns the first node that is not a filter. */
     private static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
         RelNode node = rel;
         while (node instanceof org.apache.calcite.rel.core.Filter filter) {
-            conjuncts.addAll(RelOptUtil.conjunctions(filter.getCondition()));
+            conjuncts.addAll(0, RelOptUtil.conjunctions(filter.getCondition()));
             node = filter.getInput();
         }
         return node;
     }
 
-    private Candidate filter(
-            RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required, CorrelationScope scope) {
-        if (source instanceof Project project && !conjuncts.isEmpty() && canPushThrough(project, conjuncts)) {
+    private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required) {
+        if (source instanceof Project project
+                && JoinPlanner.isSearchable(project)
+                && canPushThrough(project, conjuncts)) {
             List<RexNode> below = new ArrayList<>();
             conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));
             RelNode pushed = project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
-            return planner.plan(pushed, required, scope);
+            return planner.plan(pushed, required);
         }
         double rows = planner.estimator().rows(rel);
         double inputRows = planner.estimator().rows(source);
         double fraction = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
-        Candidate input =
-                planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction), scope);
-        Expr condition = Logical.and(new RexToExpr(scope).convertAll(conjuncts));
+        Candidate input = planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction));
+        Expr condition = Logical.and(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
         return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, input.ordered());
     }
 
     private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
-        return !project.containsOver()
+        return RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT) != null
                 && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
                 && conjuncts.stream().allMatch(RexUtil::isDeterministic);
     }
@@ -105,18 +99,16 @@ final class ProjectFilterPlanner {
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            RequiredProperties required,
-            CorrelationScope scope) {
-        CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            RequiredProperties required) {
+
         SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
         if (snapshot != null) {
-            return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required, scope);
+            return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required);
         }
-        if (table == null) {
-            return planVirtualScan(scan, conjuncts, fields, required, scope);
-        }
+
+        CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
         Candidate best = null;
-        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, required, scope)) {
+        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, required)) {
             best = best == null || isCheaper(candidate, best, required) ? candidate : best;
         }
         if (best == null) {
@@ -141,22 +133,6 @@ final class ProjectFilterPlanner {
                         : Cost.sort(candidate.rows()));
     }
 
-    private Candidate planVirtualScan(
-            TableScan scan,
-            List<RexNode> conjuncts,
-            List<Integer> fields,
-            RequiredProperties required,
-            CorrelationScope scope) {
-        VirtualTable table = scan.getTable().unwrap(VirtualTable.class);
-        double rows = planner.estimator().rows(scan);
-        Plan plan = table != null ? table.scan(rows) : planner.recursion().workTable(scan, rows);
-        if (!conjuncts.isEmpty()) {
-            Expr condition = Logical.and(new RexToExpr(scope).convertAll(conjuncts));
-            plan = new Filter(plan, ExprCompiler.compile(condition), rows);
-        }
-        return new Candidate(selectColumns(plan, fields), rows, !required.hasOrder());
-    }
-
     /** Projects a plan to the specified columns. */
     static Plan selectColumns(Plan plan, List<Integer> columns) {
         if (columns.equals(ImmutableBitSet.range(plan.outputTypes().size()).asList())) {
@@ -170,26 +146,23 @@ final class ProjectFilterPlanner {
                         .toList());
     }
 
-    private Candidate project(Project project, RequiredProperties required, CorrelationScope scope) {
-        if (project.containsOver()) {
-            return windows.plan(project, required, scope);
-        }
+    private Candidate project(Project project, RequiredProperties required) {
+
         List<RexNode> conjuncts = new ArrayList<>();
         RelNode source = collectFilters(project.getInput(), conjuncts);
         if (source instanceof TableScan scan) {
-            return planProjectedScan(project, scan, conjuncts, required, scope);
+            return planProjectedScan(project, scan, conjuncts, required);
         }
         Candidate input = planner.plan(
                 project.getInput(),
-                new RequiredProperties(orderBelow(project.getProjects(), required.order()), required.rows()),
-                scope);
+                new RequiredProperties(orderBelow(project.getProjects(), required.order()), required.rows()));
         boolean ordered = satisfiesOrder(project, input, required);
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
-            return addProjection(project, input, new RexToExpr(scope), ordered);
+            return addProjection(project, input, IntUnaryOperator.identity(), ordered);
         }
         Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
-        return addProjection(project, below, new RexToExpr(scope, plainColumns::get), ordered);
+        return addProjection(project, below, plainColumns::get, ordered);
     }
 
     /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
@@ -214,27 +187,22 @@ final class ProjectFilterPlanner {
     }
 
     private Candidate planProjectedScan(
-            Project project,
-            TableScan scan,
-            List<RexNode> conjuncts,
-            RequiredProperties required,
-            CorrelationScope scope) {
+            Project project, TableScan scan, List<RexNode> conjuncts, RequiredProperties required) {
         List<RexNode> all = new ArrayList<>(project.getProjects());
         all.addAll(conjuncts);
         List<Integer> fields = plainColumns(project, conjuncts);
         if (fields == null) {
-            fields = RexFields.inputFields(all).asList();
+            fields = Rexes.inputFields(all).asList();
         }
         List<Integer> scanFields = fields;
         List<SortKey> order = orderOfScan(project, scan, required.order());
-        ImmutableBitSet used = RexFields.inputFields(project.getProjects());
-        Candidate input =
-                scan(scan, conjuncts, scanFields, used, new RequiredProperties(order, required.rows()), scope);
+        ImmutableBitSet used = Rexes.inputFields(project.getProjects());
+        Candidate input = scan(scan, conjuncts, scanFields, used, new RequiredProperties(order, required.rows()));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (isIdentity(project.getProjects(), scanFields)) {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
-        return addProjection(project, input, new RexToExpr(scope, scanFields::indexOf), ordered);
+        return addProjection(project, input, scanFields::indexOf, ordered);
     }
 
     /**
@@ -249,7 +217,7 @@ final class ProjectFilterPlanner {
             }
             fields.add(input.getIndex());
         }
-        return RexFields.inputFields(conjuncts).asList().stream().allMatch(fields::contains) ? fields : null;
+        return Rexes.inputFields(conjuncts).asList().stream().allMatch(fields::contains) ? fields : null;
     }
 
     private static boolean isIdentity(List<RexNode> expressions, List<Integer> fields) {
@@ -273,7 +241,7 @@ final class ProjectFilterPlanner {
         TableTerms terms = planner.scans().terms(table);
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
-            int term = terms.term(project.getProjects().get(key.column()));
+            int term = terms.term(Rexes.toExpr(project.getProjects().get(key.column())));
             if (term == TableTerms.NONE) {
                 return List.of();
             }
@@ -294,30 +262,12 @@ final class ProjectFilterPlanner {
         return below;
     }
 
-    private static Candidate addProjection(Project project, Candidate input, RexToExpr toExpr, boolean ordered) {
-        List<Expr> expressions = toExpr.convertAll(project.getProjects());
-        Plan plan = input.plan() instanceof ValuesScan values && isConstant(project, values)
-                ? ValuesScan.of(List.of(expressions), PhysicalPlanner.types(project))
+    private static Candidate addProjection(
+            Project project, Candidate input, IntUnaryOperator columns, boolean ordered) {
+        List<Expr> expressions = Rexes.toExpr(project.getProjects(), columns);
+        Plan plan = input.plan() instanceof ValuesScan values && values.rows().equals(List.of(List.of()))
+                ? ValuesScan.of(List.of(expressions), Rels.types(project))
                 : org.tarndb.planner.exec.Project.of(input.plan(), expressions);
         return new Candidate(plan, input.cost() + input.rows() * Cost.EVALUATE, ordered);
-    }
-
-    private static boolean isConstant(Project project, ValuesScan values) {
-        return values.rows().size() == 1
-                && project.getInput() instanceof Values
-                && RexFields.inputFields(project.getProjects()).isEmpty();
-    }
-
-    /** Casts the output columns of a plan to the specified types where they differ. */
-    static Plan cast(Plan plan, List<SqlType> types) {
-        if (plan.outputTypes().equals(types)) {
-            return plan;
-        }
-        List<Expr> columns = new ArrayList<>();
-        for (int i = 0; i < types.size(); i++) {
-            ColumnRef column = new ColumnRef(i, plan.outputTypes().get(i), true);
-            columns.add(column.type().equals(types.get(i)) ? column : new CastExpr(column, types.get(i)));
-        }
-        return org.tarndb.planner.exec.Project.of(plan, columns);
     }
 }

@@ -61,11 +61,12 @@ enum ScanDirection {
             if (fixed) {
                 continue;
             }
-            if (part < bounds.size() && bounds.get(part).points().size() > 1) {
+            if (part < bounds.size() && bounds.get(part).estimatedPoints() > 1) {
                 return false;
             }
+            // A part that is bounded by intervals has no NULLs, so their position does not matter.
             SortKey next = order.get(matchedKeys);
-            if (next.column() != term || !hasSameDirection(column, next, nullable, backward)) {
+            if (next.column() != term || !hasSameDirection(column, next, nullable && part >= bounds.size(), backward)) {
                 return false;
             }
             matchedKeys++;

@@ -1,6 +1,7 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -8,24 +9,20 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
-import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.EntryColumns;
 import org.tarndb.planner.exec.scan.IndexOnlyScan;
-import org.tarndb.planner.exec.scan.IndexScan;
-import org.tarndb.planner.exec.scan.KeyBounds;
-import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
-import org.tarndb.planner.optimizer.predicate.RexFields;
-import org.tarndb.planner.optimizer.predicate.RexToExpr;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.KeyRangeEstimator;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
@@ -68,13 +65,14 @@ final class ScanPlanner {
             List<Integer> fields,
             ImmutableBitSet used,
             List<Integer> columns,
-            RexToExpr toExpr,
+
             List<SortKey> order,
             double requiredRows,
             double resultRows) {
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
-        List<Integer> columnsUsed(List<RexNode> filter) {
-            ImmutableBitSet needed = used.union(RexFields.inputFields(filter));
+        List<Integer> columnsUsed(List<Expr> filter) {
+            BitSet needed = used.toBitSet();
+            filter.forEach(condition -> Exprs.collectColumns(condition, needed));
             return IntStream.range(0, columns.size())
                     .map(i -> needed.get(fields.get(i)) ? columns.get(i) : TableColumns.UNUSED)
                     .boxed()
@@ -98,10 +96,9 @@ final class ScanPlanner {
             List<RexNode> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
-            RequiredProperties required,
-            CorrelationScope scope) {
+            RequiredProperties required) {
         TableTerms terms = statistics.terms(table.table());
-        ScanConditions conditions = ScanConditions.of(conjuncts, scope, terms);
+        ScanConditions conditions = ScanConditions.of(Rexes.toExpr(conjuncts), terms);
         double resultRows = statistics.rows(table.table());
         for (RexNode conjunct : conjuncts) {
             resultRows *= estimator.selectivity(scan, conjunct);
@@ -110,12 +107,11 @@ final class ScanPlanner {
                 table,
                 table.table(),
                 terms,
-                new ImplicationProver(scope, terms),
+                new ImplicationProver(terms),
                 conditions,
                 fields,
                 used,
                 fields.stream().map(table::column).toList(),
-                new RexToExpr(scope, fields::indexOf),
                 required.order(),
                 required.rows(),
                 resultRows);
@@ -135,99 +131,52 @@ final class ScanPlanner {
     }
 
     private void addPath(Request request, @Nullable IndexDef index, List<Path> paths) {
-        List<RexNode> predicate = index == null ? List.of() : request.terms.predicate(index);
+        List<Expr> predicate = index == null ? List.of() : request.terms.predicate(index);
         if (predicate == null
                 || !(predicate.isEmpty() || request.implication.implies(request.conditions.conjuncts(), predicate))) {
             return;
         }
-        List<Sargable> bounds = new ArrayList<>();
-        List<ScanConditions.Condition> covered = new ArrayList<>();
-        for (int part = 0;
-                part < TableStatistics.keyColumns(request.table, index).size();
-                part++) {
-            int term = index == null ? request.table.primaryKey().get(part) : request.terms.term(index, part);
-            ScanConditions.Bound bound = term == TableTerms.NONE ? null : request.conditions.bestBound(term);
-            if (bound == null) {
-                break;
-            }
-            bounds.add(bound.sargable());
-            covered.addAll(bound.covered());
-            if (!bound.sargable().intervals().isEmpty()) {
-                break;
-            }
-        }
-        if (index == null && isLookup(request.table, bounds)) {
-            paths.add(new Path(lookup(request, bounds, covered), Integer.MAX_VALUE));
+        KeyAccess access = request.conditions.access(request.table, index);
+        if (index == null && access.isUniqueLookup()) {
+            Plan lookup = access.plan(
+                    request.columns, false, filter(request, access.residual()), Math.min(1, request.resultRows));
+            paths.add(new Path(new Candidate(request.source.applyAsOf(lookup), Cost.SEEK, true), Integer.MAX_VALUE));
             return;
         }
-        ScanDirection order = ScanDirection.of(request.table, index, bounds, request.order, request.terms);
-        if (index == null || !bounds.isEmpty() || order != ScanDirection.NONE || !predicate.isEmpty()) {
-            covered.addAll(impliedBy(predicate, request));
-            paths.add(new Path(scan(request, index, bounds, covered, order), bounds.size()));
+        ScanDirection order = ScanDirection.of(request.table, index, access.bounds(), request.order, request.terms);
+        if (index == null || !access.bounds().isEmpty() || order != ScanDirection.NONE || !predicate.isEmpty()) {
+            // Conditions that a partial index predicate implies need not be checked again.
+            List<Expr> residual = access.residual().stream()
+                    .filter(condition ->
+                            predicate.isEmpty() || !request.implication.implies(predicate, List.of(condition)))
+                    .toList();
+            paths.add(new Path(
+                    scan(request, access, residual, order), access.bounds().size()));
         }
     }
 
-    /** Returns the conditions that a partial index predicate implies, which need not be checked again. */
-    private static List<ScanConditions.Condition> impliedBy(List<RexNode> predicate, Request request) {
-        return predicate.isEmpty()
-                ? List.of()
-                : request.conditions.conditions().stream()
-                        .filter(condition -> request.implication.implies(predicate, List.of(condition.rex())))
-                        .toList();
+    private static @Nullable Expr filter(Request request, List<Expr> residual) {
+        return residual.isEmpty() ? null : Exprs.remapColumns(Logical.and(residual), request.fields::indexOf);
     }
 
-    private static boolean isLookup(TableDef table, List<Sargable> bounds) {
-        return table.hasPrimaryKey()
-                && bounds.size() == table.primaryKey().size()
-                && bounds.stream()
-                        .allMatch(bound ->
-                                bound.isPoint() && !bound.points().get(0).matchesNull());
-    }
-
-    private Candidate lookup(Request request, List<Sargable> bounds, List<ScanConditions.Condition> covered) {
-        List<Expr> key =
-                bounds.stream().map(bound -> bound.points().get(0).value()).toList();
-        Plan plan = request.source.applyAsOf(KeyLookup.of(request.table, key, request.columns));
-        Expr residual = filter(request, covered);
-        if (residual != null) {
-            plan = new Filter(plan, ExprCompiler.compile(residual), Math.min(1, request.resultRows));
-        }
-        return new Candidate(plan, Cost.SEEK, true);
-    }
-
-    private static @Nullable Expr filter(Request request, List<ScanConditions.Condition> covered) {
-        List<RexNode> residual = request.conditions.remaining(covered);
-        return residual.isEmpty() ? null : Logical.and(request.toExpr.convertAll(residual));
-    }
-
-    private Candidate scan(
-            Request request,
-            @Nullable IndexDef index,
-            List<Sargable> bounds,
-            List<ScanConditions.Condition> covered,
-            ScanDirection order) {
+    private Candidate scan(Request request, KeyAccess access, List<Expr> residual, ScanDirection order) {
+        IndexDef index = access.index();
+        List<Sargable> bounds = access.bounds();
         double scanned = Math.max(keys.rows(request.table, index, bounds), 0);
         double result = Math.min(request.resultRows, scanned);
         boolean ordered = request.order.isEmpty() || order != ScanDirection.NONE;
-        Expr filter = filter(request, covered);
+        Expr filter = filter(request, residual);
         double read = scanned;
         if (ordered && request.requiredRows < result) {
             read = scanned * request.requiredRows / result;
         }
-        KeyBounds keyBounds = Sargable.keyBounds(bounds);
+
         boolean descending = order == ScanDirection.BACKWARD;
-        boolean fetches = false;
-        Plan plan;
-        if (index == null) {
-            plan = org.tarndb.planner.exec.scan.TableScan.of(
-                    request.table, request.columns, keyBounds, descending, filter, result);
-        } else {
-            List<Integer> used = request.columnsUsed(request.conditions.remaining(covered));
-            fetches = !covers(request.table, index, used);
-            plan = fetches
-                    ? IndexScan.of(request.table, index, request.columns, keyBounds, descending, filter, result)
-                    : IndexOnlyScan.of(request.table, index, used, keyBounds, descending, filter, result);
-        }
+        List<Integer> used = request.columnsUsed(residual);
+        boolean fetches = index != null && !covers(request.table, index, used);
+        Plan plan = index == null || fetches
+                ? access.plan(request.columns, descending, filter, result)
+                : IndexOnlyScan.of(request.table, index, used, access.keyBounds(), descending, filter, result);
         double perRow = 1 + (fetches ? Cost.FETCH : 0) + (filter == null ? 0 : Cost.EVALUATE);
         double cost = seeks(bounds) * Cost.SEEK + read * perRow;
         return new Candidate(request.source.applyAsOf(plan), cost, ordered);
@@ -243,7 +192,7 @@ final class ScanPlanner {
         double seeks = 1;
         for (Sargable bound : bounds) {
             seeks *= Math.max(
-                    1, Math.max(bound.points().size(), bound.intervals().size()));
+                    1, Math.max(bound.estimatedPoints(), bound.intervals().size()));
         }
         return seeks;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
@@ -11,9 +12,8 @@ import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
-import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
@@ -38,26 +38,24 @@ final class SnapshotPlanner {
             SnapshotRelation table,
             List<RexNode> conjuncts,
             List<Integer> fields,
-            RequiredProperties required,
-            CorrelationScope scope) {
-        Plan plan = table.scan(fields, bounds(table, conjuncts, scope));
+            RequiredProperties required) {
+        Plan plan = table.scan(fields, bounds(table, conjuncts));
         double perRow = 1;
         if (!conjuncts.isEmpty()) {
             double rows = table.rowCount();
             for (RexNode conjunct : conjuncts) {
                 rows *= estimator.selectivity(scan, conjunct);
             }
-            Expr condition = Logical.and(new RexToExpr(scope, fields::indexOf).convertAll(conjuncts));
+            Expr condition = Logical.and(Rexes.toExpr(conjuncts, fields::indexOf));
             plan = new Filter(plan, ExprCompiler.compile(condition), rows);
             perRow += Cost.EVALUATE;
         }
         return new Candidate(plan, Cost.REOPEN + table.rowCount() * perRow, !required.hasOrder());
     }
 
-    private static List<SnapshotScan.ColumnBounds> bounds(
-            SnapshotRelation table, List<RexNode> conjuncts, CorrelationScope scope) {
+    private static List<SnapshotScan.ColumnBounds> bounds(SnapshotRelation table, List<RexNode> conjuncts) {
         TableTerms terms = TableTerms.ofColumns(table.columnTypes());
-        ScanConditions conditions = ScanConditions.of(conjuncts, scope, terms);
+        ScanConditions conditions = ScanConditions.of(Rexes.toExpr(conjuncts), terms);
         List<SnapshotScan.ColumnBounds> bounds = new ArrayList<>();
         for (int column = 0; column < table.columnTypes().size(); column++) {
             ScanConditions.Bound bound = conditions.bestBound(column);

@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Merge;
@@ -11,6 +12,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -25,6 +27,8 @@ final class DefaultPreparedSql implements PreparedSql {
     /** The variant last used for parameter values that did not fit the inferred types, or null. */
     private @Nullable DefaultPreparedSql retyped;
 
+    private List<@Nullable SqlType> retypedFor = List.of();
+
     DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
         this.parsed = parsed;
@@ -33,7 +37,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
-        if (!planned.plan().columns().isEmpty()) {
+        if (statement instanceof Query || !planned.plan().columns().isEmpty()) {
             return StatementKind.QUERY;
         }
         boolean dml = statement instanceof Insert
@@ -43,14 +47,20 @@ final class DefaultPreparedSql implements PreparedSql {
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 
-    /** Returns a variant of this statement that is planned for explicit parameter types. */
+    /** Returns the variant for explicit parameter types. If they are invalid, this statement converts the values instead. */
     DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
-        DefaultPreparedSql last = retyped;
-        if (last == null || !last.parsed.parameterTypes().equals(types)) {
-            last = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
-            retyped = last;
+        if (retyped == null || !retypedFor.equals(types)) {
+            try {
+                retyped = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
+            } catch (TarnException e) {
+                if (!ParameterTyping.isTypeError(e)) {
+                    throw e;
+                }
+                retyped = this;
+            }
+            retypedFor = types;
         }
-        return last;
+        return retyped;
     }
 
     DefaultSession session() {

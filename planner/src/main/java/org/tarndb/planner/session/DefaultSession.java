@@ -71,7 +71,12 @@ public final class DefaultSession implements Session {
                 new SessionTransaction(engine.database(), new SessionRowEvaluator(engine.checks(), this::emptyContext));
         this.settings = new SessionSettings(
                 this,
-                new SessionInfo("tarn", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneId.systemDefault(), new FunctionServices(this)));
+                new SessionInfo(
+                        "tarn",
+                        Catalog.DEFAULT_SCHEMA,
+                        Catalog.SQL_NAME,
+                        ZoneId.systemDefault(),
+                        new FunctionServices(this)));
     }
 
     // Statements
@@ -157,7 +162,7 @@ public final class DefaultSession implements Session {
     private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
         DefaultPreparedSql prepared = ParameterTyping.fits(statement.parameterTypes(), parameters)
                 ? statement
-                : statement.forTypes(ParameterTyping.typesOf(parameters), cancellation);
+                : statement.forTypes(ParameterTyping.typesOf(statement.parameterTypes(), parameters), cancellation);
         StatementContext context = context(parameters, cancellation);
         Result result = null;
         try {

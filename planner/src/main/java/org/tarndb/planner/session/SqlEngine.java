@@ -114,8 +114,14 @@ public final class SqlEngine implements AutoCloseable {
         if (planned != null) {
             return planned;
         }
-        planned = PlannedStatement.of(
-                planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context), view);
+        try {
+            planned = PlannedStatement.of(
+                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context), view);
+        } catch (StackOverflowError e) {
+            // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
+            throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")
+                    .withDetail("The stack depth limit was exceeded.");
+        }
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (view.catalog() == database.confirmed().catalog()) {
             parsed.setPlan(planned);

@@ -4,7 +4,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Delete;
@@ -14,20 +13,29 @@ import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DmlPlanner;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.locking.LockClauses;
-import org.tarndb.planner.analyzer.locking.LockedTable;
-import org.tarndb.planner.analyzer.simple.SimplePlanner;
+import org.tarndb.planner.analyzer.simple.PointQuery;
 import org.tarndb.planner.calcite.PlanContext;
+import org.tarndb.planner.calcite.QueryCompilation;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
-import org.tarndb.planner.exec.VersionResolver;
+import org.tarndb.planner.exec.statement.LockingPlan;
+import org.tarndb.planner.exec.statement.LockingQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.exec.statement.RowsPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
@@ -35,11 +43,14 @@ import org.tarndb.txn.view.ReadView;
 
 /** The dispatcher that routes each statement to the planner for its kind. Thread-safe. */
 final class StatementPlanner {
-    private final OptimizedPlanFactory queryPlans;
+    private final Database database;
+    /** Created on first use. A race creates two instances, which is harmless. */
+    private volatile @Nullable InformationSchema systemViews;
+
     private final SqlEngine.PlanningPath path;
 
     StatementPlanner(Database database, SqlEngine.PlanningPath path) {
-        this.queryPlans = new OptimizedPlanFactory(database);
+        this.database = database;
         this.path = path;
     }
 
@@ -49,17 +60,18 @@ final class StatementPlanner {
      * @param searchPath the schemas for unqualified names
      * @param view the source of the catalog and of table statistics
      * @param parameterTypes explicit parameter types; elements that are null or missing are inferred
-     * @param versions the resolver for AS OF clauses and table snapshots
+     * @param execution the source of cancellation, and the resolver for AS OF clauses and table snapshots
      */
     StatementPlan plan(
             Statement statement,
             SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            VersionResolver versions) {
+            StatementContext execution) {
         if (statement instanceof Explain node) {
-            ExplainPlan.requireSupported(node);
-            return new ExplainPlan(plan(node.statement(), searchPath, view, parameterTypes, versions));
+            StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution);
+            return new ExplainPlan(
+                    node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
         }
         String schema = searchPath.schemas().get(0);
         StatementPlan command = CommandPlanner.plan(statement, schema);
@@ -73,27 +85,40 @@ final class StatementPlanner {
             return command;
         }
         if (statement instanceof CreateTableAs node) {
-            return planCreateTableAs(node, searchPath, view, parameterTypes, versions);
+            return planCreateTableAs(node, searchPath, view, parameterTypes, execution);
         }
         rejectUnsupported(statement);
-        if (statement instanceof QueryExpression query && !query.locks().isEmpty()) {
-            List<LockedTable> tables = LockClauses.resolve(query, schema, view.catalog());
-            return planLocking(query, tables, new PlanContext(view, schema, parameterTypes, AccessPaths.ALL, versions));
-        }
-        if (path == SqlEngine.PlanningPath.SIMPLE_FIRST || isDefaultValues(statement)) {
-            StatementPlan simple = SimplePlanner.plan(statement, schema, view.catalog(), parameterTypes);
-            if (simple != null) {
-                return simple;
-            }
-        }
-        return queryPlans.plan(statement, new PlanContext(view, schema, parameterTypes, AccessPaths.ALL, versions));
+        QueryPlanner planner = queryPlanner(searchPath, view, parameterTypes, execution);
+        return statement instanceof Query query ? planQuery(query, planner) : new DmlPlanner(planner).plan(statement);
     }
 
-    private StatementPlan planLocking(QueryExpression query, List<LockedTable> tables, PlanContext context) {
-        StatementPlan simple = path == SqlEngine.PlanningPath.SIMPLE_FIRST
-                ? SimplePlanner.planLocking(query, tables, context.parameterTypes())
-                : null;
-        return simple != null ? simple : queryPlans.planLocking(query, tables, context);
+    private QueryPlanner queryPlanner(
+            SearchPath searchPath, ReadView view, List<@Nullable SqlType> parameterTypes, StatementContext execution) {
+        BindContext context = new BindContext(
+                new NameResolver(view.catalog(), searchPath),
+                new ParameterTypes(parameterTypes),
+                execution.cancellation());
+        return new DefaultQueryPlanner(
+                context,
+                () -> new QueryCompilation(context, new PlanContext(view, execution, systemViews(), AccessPaths.ALL)),
+                path == SqlEngine.PlanningPath.SIMPLE_FIRST);
+    }
+
+    private InformationSchema systemViews() {
+        InformationSchema views = systemViews;
+        if (views == null) {
+            views = new InformationSchema(database);
+            systemViews = views;
+        }
+        return views;
+    }
+
+    private static StatementPlan planQuery(Query query, QueryPlanner planner) {
+        PlannedQuery planned = planner.plan(query);
+        List<SqlType> types = planner.context().parameters().toList();
+        return planner.context().locksRows()
+                ? new LockingQueryPlan(planned.plan(), planned.columns(), types)
+                : PointQuery.ifPossible(new RowsPlan(planned.plan(), planned.columns(), types));
     }
 
     private StatementPlan planCreateTableAs(
@@ -101,21 +126,15 @@ final class StatementPlanner {
             SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            VersionResolver versions) {
+            StatementContext execution) {
         Query query = node.query();
-        if (query instanceof QueryExpression expression && !expression.locks().isEmpty()) {
-            throw LockClauses.unsupportedWith(expression, "CREATE TABLE AS");
+        StatementPlan source = plan(query, searchPath, view, parameterTypes, execution);
+        if (source instanceof LockingPlan) {
+            throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", query);
         }
         return new CreateTableAsPlan(
-                node,
-                searchPath.schemas().get(0),
-                plan(query, searchPath, view, parameterTypes, versions).parameterTypes(),
-                (currentView, context) -> (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
-    }
-
-    /** Returns whether the statement is INSERT ... DEFAULT VALUES, which has no query to optimize. */
-    private static boolean isDefaultValues(Statement statement) {
-        return statement instanceof Insert insert && insert.source() == null;
+                node, searchPath.schemas().get(0), source.parameterTypes(), (currentView, context) ->
+                        (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
     }
 
     private static void rejectUnsupported(Statement statement) {

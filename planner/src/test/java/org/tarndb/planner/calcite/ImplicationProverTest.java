@@ -13,35 +13,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.query.Query;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.constraint.RowEvaluationContext;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.function.ConstantContext;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
-import org.tarndb.planner.optimizer.predicate.RexToExpr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.view.VersionReadView;
 
 /** Tests the implication prover, including its soundness over every row of a small value domain. */
 class ImplicationProverTest {
@@ -65,12 +63,10 @@ class ImplicationProverTest {
         {null, true, false},
     };
 
-    private final CatalogSchema schema = new CatalogSchema(
-            Catalog.empty().withSchema(Catalog.DEFAULT_SCHEMA).withTable(TABLE), new InformationSchema(null));
     private final TableTerms terms = TableTerms.ofColumns(TABLE);
-    private final ImplicationProver prover = new ImplicationProver(CorrelationScope.root(), terms);
+    private final ImplicationProver prover = new ImplicationProver(terms);
     private final Batch rows = allRows();
-    private final Map<String, List<RexNode>> converted = new HashMap<>();
+    private final Map<String, List<Expr>> converted = new HashMap<>();
     private final Map<String, BitSet> matchingRowsCache = new HashMap<>();
 
     private static Object decimal(String text) {
@@ -91,24 +87,23 @@ class ImplicationProverTest {
         return Batch.of(columns, count);
     }
 
-    private List<RexNode> conjuncts(String condition) {
+    private List<Expr> conjuncts(String condition) {
         return converted.computeIfAbsent(condition, sql -> {
-            PlanContext context = PlanContext.of(VersionReadView.of(DatabaseVersion.empty()), Catalog.DEFAULT_SCHEMA);
-            QueryCompilation compilation = new QueryCompilation(schema, context, TableTerms::ofColumns);
-            Query query = (Query) new SqlParser().parse("SELECT TRUE FROM t WHERE " + sql);
-            RelNode rel = compilation.toRel(unused -> new QueryToSql(compilation).query(query));
-            Filter filter = (Filter) ((Project) rel).getInput();
-            return RelOptUtil.conjunctions(filter.getCondition());
+            BindContext context = new BindContext(
+                    new NameResolver(Catalog.empty(), SearchPath.DEFAULT),
+                    new ParameterTypes(List.of()),
+                    Cancellation.never());
+            return Exprs.conjuncts(new ExpressionBinder(context, RowScope.of(TABLE, null), "WHERE")
+                    .bindCondition(new SqlParser().parseExpression(sql)));
         });
     }
 
     /** Returns the rows for which a condition is TRUE. */
     private BitSet matchingRows(String condition) {
         return matchingRowsCache.computeIfAbsent(condition, sql -> {
-            CompiledExpr compiled = ExprCompiler.compile(
-                    Logical.and(new RexToExpr(CorrelationScope.root()).convertAll(conjuncts(sql))));
+            CompiledExpr compiled = ExprCompiler.compile(Logical.and(conjuncts(sql)));
             int[] selection = new int[rows.positions()];
-            int count = compiled.select(rows, ConstantContext.INSTANCE, selection);
+            int count = compiled.select(rows, RowEvaluationContext.INSTANCE, selection);
             BitSet matchingRows = new BitSet();
             Arrays.stream(selection, 0, count).forEach(matchingRows::set);
             return matchingRows;

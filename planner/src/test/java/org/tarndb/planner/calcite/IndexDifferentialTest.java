@@ -197,7 +197,7 @@ class IndexDifferentialTest {
     }
 
     private void compare(PlannerFixture tarn, H2Reference h2, String sql, Set<String> planWords) throws SQLException {
-        PlannedQuery plan = tarn.plan(sql);
+        PlannerFixture.Planned plan = tarn.plan(sql);
         String planText = String.join("\n", Explainer.explain(plan.plan()));
         boolean ordered = sql.contains("ORDER BY");
         assertEquals(

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests parameter type inference and planning without parameter values. */
@@ -26,7 +27,7 @@ class ParameterInferenceTest {
     }
 
     private List<SqlType> types(String sql) {
-        return tarn.plan(sql).parameterTypes();
+        return tarn.parameterTypes(sql);
     }
 
     @Test
@@ -60,7 +61,8 @@ class ParameterInferenceTest {
 
     @Test
     void usesDeclaredTypes() {
-        PlannedQuery query = tarn.plan("SELECT ? + ?", tarn.context(Arrays.asList(SqlType.INTEGER, SqlType.INTEGER)));
+        PlannerFixture.Planned query =
+                tarn.plan("SELECT ? + ?", AccessPaths.ALL, Arrays.asList(SqlType.INTEGER, SqlType.INTEGER));
         assertEquals(List.of(SqlType.INTEGER, SqlType.INTEGER), query.parameterTypes());
         assertEquals("[[3]]", tarn.rows(query, 1L, 2L).toString());
     }

@@ -4,19 +4,25 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.Delete;
-import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DmlPlanner;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.MemoryBudget;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.SessionInfo;
@@ -24,7 +30,9 @@ import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.session.DefaultSession;
 import org.tarndb.planner.session.SqlEngine;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -40,7 +48,10 @@ final class PlannerFixture implements AutoCloseable {
             Database.openInMemory("queries" + NUMBER.incrementAndGet(), Env.system(), DatabaseOptions.defaults());
     private final SqlEngine engine = new SqlEngine(database, () -> {});
     private final DefaultSession session = engine.openSession();
-    private final QueryPlanner planner = new QueryPlanner(database);
+    private final InformationSchema systemViews = new InformationSchema(database);
+
+    /** The operators of a statement and its metadata. */
+    record Planned(Plan plan, List<ResultColumn> columns, List<SqlType> parameterTypes) {}
 
     /** Executes a setup statement through a normal session. */
     void run(String sql) {
@@ -56,32 +67,34 @@ final class PlannerFixture implements AutoCloseable {
         return database;
     }
 
-    PlannedQuery plan(String sql) {
+    Planned plan(String sql) {
         return plan(sql, AccessPaths.ALL);
     }
 
-    PlannedQuery plan(String sql, AccessPaths access) {
-        return plan(
-                sql,
-                new PlanContext(session.view(), Catalog.DEFAULT_SCHEMA, List.of(), access, VersionResolver.CURRENT));
+    Planned plan(String sql, AccessPaths access) {
+        return plan(sql, access, List.of());
     }
 
-    PlannedQuery plan(String sql, PlanContext context) {
+    Planned plan(String sql, AccessPaths access, List<@Nullable SqlType> parameterTypes) {
         Statement statement = new SqlParser().parse(sql);
-        if (statement instanceof Insert insert) {
-            return planner.planInsert(insert, context);
-        }
-        if (statement instanceof Update update) {
-            return planner.planUpdate(update, context);
-        }
-        return statement instanceof Delete delete
-                ? planner.planDelete(delete, context)
-                : planner.planQuery((Query) statement, context);
+        BindContext context = new BindContext(
+                new NameResolver(session.view().catalog(), SearchPath.DEFAULT),
+                new ParameterTypes(parameterTypes),
+                Cancellation.never());
+        QueryPlanner planner = new QueryCompilation(
+                context, new PlanContext(session.view(), VersionResolver.CURRENT, systemViews, access));
+        PlannedQuery planned = statement instanceof Query query
+                ? planner.plan(query)
+                : new PlannedQuery(
+                        Objects.requireNonNull(
+                                new DmlPlanner(planner).plan(statement).operators()),
+                        List.of());
+        return new Planned(
+                planned.plan(), planned.columns(), context.parameters().toList());
     }
 
-    PlanContext context(List<@Nullable SqlType> parameterTypes) {
-        return new PlanContext(
-                session.view(), Catalog.DEFAULT_SCHEMA, parameterTypes, AccessPaths.ALL, VersionResolver.CURRENT);
+    List<SqlType> parameterTypes(String sql) {
+        return session.prepare(sql).parameterTypes();
     }
 
     List<String> explain(String sql) {
@@ -93,7 +106,7 @@ final class PlannerFixture implements AutoCloseable {
         return rows(plan(sql), values);
     }
 
-    List<List<@Nullable Object>> rows(PlannedQuery query, @Nullable Object... values) {
+    List<List<@Nullable Object>> rows(Planned query, @Nullable Object... values) {
         Parameters parameters = new Parameters(values.length);
         for (int i = 0; i < values.length; i++) {
             parameters.set(i, query.parameterTypes().get(i), values[i]);

@@ -66,7 +66,7 @@ class QueryResultsTest {
                 sortUnlessOrdered(Objects.requireNonNull(h2).rows(sql), ordered);
         PlannerFixture queries = Objects.requireNonNull(tarn);
         for (AccessPaths access : AccessPaths.values()) {
-            PlannedQuery plan = queries.plan(sql, access);
+            PlannerFixture.Planned plan = queries.plan(sql, access);
             assertEquals(
                     expected,
                     sortUnlessOrdered(formatRows(queries.rows(plan)), ordered),

@@ -46,7 +46,7 @@ class RandomQueriesTest {
         List<List<String>> expected = QueryResultsTest.sortUnlessOrdered(h2.rows(sql), ordered);
         for (AccessPaths access : AccessPaths.values()) {
             try {
-                PlannedQuery plan = tarn.plan(sql, access);
+                PlannerFixture.Planned plan = tarn.plan(sql, access);
                 assertEquals(
                         expected,
                         QueryResultsTest.sortUnlessOrdered(QueryResultsTest.formatRows(tarn.rows(plan)), ordered),

@@ -28,7 +28,7 @@ public record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows,
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new Operator() {
             private int next;
 

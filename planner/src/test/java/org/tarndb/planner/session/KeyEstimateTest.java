@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -97,19 +98,25 @@ class KeyEstimateTest {
     void countsWithBoundsOfAnotherType() {
         Literal half = new Literal(SqlType.decimal(3, 1), new BigDecimal("4.5"));
         assertCounted(values.stream().filter(v -> v != null && v > 4.5).count(), interval(half, true, null, true));
-        assertCounted(0, new Sargable(1, List.of(new Sargable.Point(half, false)), List.of(), true));
+        assertCounted(0, new Sargable(1, List.of(new Sargable.Point(half, KeyBounds.Match.EQUAL)), List.of(), true));
     }
 
     @Test
     void countsPointLookups() {
         assertCounted(
                 values.stream().filter(v -> v == null).count(),
-                new Sargable(1, List.of(new Sargable.Point(Literal.ofNull(SqlType.INTEGER), true)), List.of(), true));
+                new Sargable(
+                        1,
+                        List.of(new Sargable.Point(Literal.ofNull(SqlType.INTEGER), KeyBounds.Match.NOT_DISTINCT)),
+                        List.of(),
+                        true));
         assertCounted(
                 values.stream().filter(v -> v != null && (v == 4 || v == 7)).count(),
                 new Sargable(
                         1,
-                        List.of(new Sargable.Point(literal(4), false), new Sargable.Point(literal(7), false)),
+                        List.of(
+                                new Sargable.Point(literal(4), KeyBounds.Match.EQUAL),
+                                new Sargable.Point(literal(7), KeyBounds.Match.EQUAL)),
                         List.of(),
                         true));
     }

@@ -32,6 +32,13 @@ public enum ErrorCode {
     INVALID_INDEX(1020, "07009", false),
     /** The cursor is not positioned on a row. */
     INVALID_CURSOR_STATE(1021, "24000", false),
+    INVALID_COLUMN_REFERENCE(1080, "42P10", false),
+    DUPLICATE_ALIAS(1081, "42712", false),
+    AMBIGUOUS_ALIAS(1082, "42P09", false),
+    WINDOWING_ERROR(1083, "42P20", false),
+    INVALID_RECURSION(1084, "42P19", false),
+    INDETERMINATE_DATATYPE(1085, "42P18", false),
+    INVALID_OFFSET(1086, "2201X", false),
     /** The external-access policy denies a location or a store. */
     INSUFFICIENT_PRIVILEGE(1090, "42501", false),
     UNDEFINED_PARAMETER(1070, "42P02", false),
@@ -64,9 +71,9 @@ public enum ErrorCode {
     MORE_THAN_ONE_ROW(1111, "21000", false),
     INVALID_ARGUMENT_FOR_FUNCTION(1112, "2201E", false),
     INVALID_REGULAR_EXPRESSION(1113, "2201B", false),
-INVALID_FRAME_OFFSET(1172, "22013", false),
-INVALID_ARGUMENT_FOR_NTILE(1173, "22014", false),
-INVALID_ARGUMENT_FOR_NTH_VALUE(1174, "22016", false),
+    INVALID_FRAME_OFFSET(1172, "22013", false),
+    INVALID_ARGUMENT_FOR_NTILE(1173, "22014", false),
+    INVALID_ARGUMENT_FOR_NTH_VALUE(1174, "22016", false),
 
     // Constraints
     NOT_NULL_VIOLATION(1201, "23502", false),

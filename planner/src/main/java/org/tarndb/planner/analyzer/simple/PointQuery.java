@@ -2,14 +2,15 @@ package org.tarndb.planner.analyzer.simple;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.analyzer.TableScope;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
@@ -25,7 +26,7 @@ import org.tarndb.txn.view.ReadView;
  * A primary key lookup that bypasses the operator pipeline. It falls back to the general plan if a parameter value
  * cannot be encoded directly.
  */
-final class PointQuery implements QueryPlan {
+public final class PointQuery implements QueryPlan {
     private final RowsPlan fallback;
     private final TableDef table;
     private final KeyTemplate key;
@@ -38,27 +39,27 @@ final class PointQuery implements QueryPlan {
         this.ordinals = ordinals;
     }
 
-    /**
-     * Creates the fast path for a plan.
-     *
-     * @param values the lookup value of each primary key column
-     * @param output the select list, bound in {@code scope}
-     * @return null if the select list is not a list of plain columns, or if the key cannot be encoded directly
-     */
-    static @Nullable PointQuery of(
-            RowsPlan fallback, TableDef table, List<Expr> values, List<Expr> output, TableScope scope) {
-        KeyTemplate key = KeyTemplate.of(table.keyCodec(), values);
-        if (key == null) {
-            return null;
+    /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
+    public static QueryPlan ifPossible(RowsPlan plan) {
+        if (!(plan.plan() instanceof KeyLookup lookup)
+                || lookup.columns().stream().anyMatch(column -> column < 0)) {
+            return plan;
         }
-        int[] ordinals = new int[output.size()];
-        for (int i = 0; i < ordinals.length; i++) {
-            if (!(output.get(i) instanceof ColumnRef column)) {
-                return null;
-            }
-            ordinals[i] = scope.usedColumns().get(column.index());
-        }
-        return new PointQuery(fallback, table, key, ordinals);
+        KeyTemplate key = KeyTemplate.of(
+                lookup.table().keyCodec(),
+                lookup.key().stream().map(CompiledExpr::source).toList());
+        return key == null
+                ? plan
+                : new PointQuery(
+                        plan,
+                        lookup.table(),
+                        key,
+                        lookup.columns().stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    /** Returns the equivalent plan that runs operators. */
+    public RowsPlan fallback() {
+        return fallback;
     }
 
     @Override
@@ -87,8 +88,8 @@ final class PointQuery implements QueryPlan {
     }
 
     @Override
-    public List<String> explain() {
-        return fallback.explain();
+    public List<String> explain(Explainer explainer) {
+        return fallback.explain(explainer);
     }
 
     /** An encoder for a lookup key that consists of constants and parameters. Immutable and thread-safe. */
@@ -151,7 +152,8 @@ final class PointQuery implements QueryPlan {
                 case SMALLINT -> from.kind().isInteger() && (short) (long) (Long) value == (Long) value;
                 case INTEGER -> from.kind().isInteger() && (int) (long) (Long) value == (Long) value;
                 case BIGINT -> from.kind().isInteger();
-                case BOOLEAN, VARCHAR, TEXT, BYTEA, DATE, UUID -> from.kind() == kind;
+                case VARCHAR, TEXT -> from.kind() == TypeKind.VARCHAR || from.kind() == TypeKind.TEXT;
+                case BOOLEAN, BYTEA, DATE, UUID -> from.kind() == kind;
                 default -> false;
             };
         }

@@ -1,216 +1,197 @@
 package org.tarndb.planner.analyzer.simple;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.ColumnReference;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
-import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.ParameterTypes;
-import org.tarndb.planner.analyzer.SimpleBinder;
-import org.tarndb.planner.analyzer.TableScope;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DeferredScope;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.scan.CountRows;
-import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.TableColumns;
-import org.tarndb.planner.exec.scan.TableScan;
-import org.tarndb.planner.exec.statement.RowsPlan;
-import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Planner for a single-table SELECT that is a unique key lookup, a primary key range scan or a full scan. Methods
- * return null if the query needs the Calcite planner.
+ * The planner for a SELECT that leaves the optimizer nothing to choose: a unique key lookup, a primary key range scan, a
+ * full scan of one table, or a select list without FROM. Its methods return null for any other query.
  */
-final class SimpleSelectPlanner {
-    // These estimates appear only in EXPLAIN output; the fast path does not choose between plans.
+public final class SimpleSelectPlanner {
+    // These estimates appear only in EXPLAIN output.
     private static final double FULL_SCAN_ESTIMATE = 1000;
     private static final double RANGE_SCAN_ESTIMATE = 100;
 
-    private final Select node;
-    private final TableDef table;
-    private final TableScope scope;
-    private final ParameterTypes parameters;
-    private final SimpleBinder binder;
-    private final List<Expr> output = new ArrayList<>();
-    private final List<ResultColumn> columns = new ArrayList<>();
+    private final BindContext context;
+    private final Select select;
+    private final List<@Nullable ColumnDef> targets;
+    private final Projection scanned = new Projection();
 
-    private SimpleSelectPlanner(Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
-        this.node = node;
-        this.table = table;
-        this.scope = new TableScope(table, alias);
-        this.parameters = parameters;
-        this.binder = new SimpleBinder(scope, parameters);
+    private SimpleSelectPlanner(BindContext context, Select select, List<@Nullable ColumnDef> targets) {
+        this.context = context;
+        this.select = select;
+        this.targets = targets;
     }
 
-    static @Nullable StatementPlan plan(Select node, String schema, Catalog catalog, ParameterTypes parameters) {
-        if (node.from().size() != 1
-                || !(node.from().get(0) instanceof NamedTable from)
-                || from.asOf() != null
-                || (from.alias() != null && !from.alias().columns().isEmpty())
-                || !isPlain(node)) {
+    /** Plans a query like {@link QueryPlanner#plan(Query, List)}, or returns null if it needs the optimizer. */
+    public static @Nullable PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets, BindContext context) {
+        Query body = query;
+        List<LockClause> locks = List.of();
+        if (query instanceof QueryExpression locking
+                && locking.with() == null
+                && locking.orderBy().isEmpty()
+                && locking.limit() == null) {
+            body = locking.body();
+            locks = locking.locks();
+        }
+        try {
+            return body instanceof Select select && isPlain(select)
+                    ? new SimpleSelectPlanner(context, select, targets).plan(locks)
+                    : null;
+        } catch (NeedsOptimizer e) {
             return null;
         }
-        TableDef table = ObjectNames.find(from.name(), schema, catalog);
-        Identifier alias = from.alias() == null ? null : from.alias().name();
-        return table == null ? null : new SimpleSelectPlanner(node, table, alias, parameters).plan();
     }
 
     private static boolean isPlain(Select node) {
-        return !node.distinct()
+        return node.from().size() <= 1
+                && !node.distinct()
+                && node.distinctOn().isEmpty()
                 && node.groupBy() == null
                 && node.having() == null
                 && node.windows().isEmpty()
                 && node.qualify() == null;
     }
 
-    private @Nullable StatementPlan plan() {
-        ResultColumn count = countStarColumn();
-        if (count != null) {
-            return new RowsPlan(new CountRows(table), List.of(count), List.of());
+    private @Nullable PlannedQuery plan(List<LockClause> locks) {
+        if (select.from().isEmpty()) {
+            return select.where() == null && locks.isEmpty() ? planConstants() : null;
         }
-        for (SelectItem item : node.items()) {
-            if (!add(item)) {
-                return null;
-            }
-        }
-        if (node.where() == null) {
-            return rows(scan(KeyBounds.all()));
-        }
-        KeyCondition key = KeyCondition.of(node.where(), scope, binder);
-        if (key != null) {
-            RowsPlan rows = rows(key.plan(scope.usedColumns()));
-            PointQuery point =
-                    key.isPlainPrimaryKeyLookup() ? PointQuery.of(rows, table, key.values(), output, scope) : null;
-            return point == null ? rows : point;
-        }
-        KeyBounds interval = KeyInterval.of(node.where(), scope, binder);
-        return interval == null ? null : rows(scan(interval));
-    }
-
-    private Plan scan(KeyBounds bounds) {
-        return TableScan.of(
-                table,
-                scope.usedColumns(),
-                bounds,
-                false,
-                null,
-                bounds.isAll() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
-    }
-
-    private RowsPlan rows(Plan input) {
-        boolean identityProjection = output.size() == scope.usedColumns().size();
-        for (int i = 0; identityProjection && i < output.size(); i++) {
-            identityProjection = output.get(i) instanceof ColumnRef column && column.index() == i;
-        }
-        return new RowsPlan(identityProjection ? input : Project.of(input, output), columns, parameters.toList());
-    }
-
-    private @Nullable ResultColumn countStarColumn() {
-        if (node.where() != null
-                || node.items().size() != 1
-                || !(node.items().get(0) instanceof SelectItem.SelectExpression item)
-                || !(item.expression() instanceof FunctionCall call)
-                || !isPlainCount(call)) {
+        if (!(select.from().get(0) instanceof NamedTable from)
+                || from.asOf() != null
+                || !(context.names().find(from.name()) instanceof TableDef table)) {
             return null;
         }
-        String label = label(item.alias());
-        return new ResultColumn(label, label, SqlType.BIGINT, false, null);
+        context.references().add(from, table.name());
+        RowScope row = RowScope.of(from, table);
+        PlannedQuery count = locks.isEmpty() && targets.isEmpty() ? planCount(table) : null;
+        return count != null ? count : planScan(table, row, locks);
     }
 
-    private static boolean isPlainCount(FunctionCall call) {
-        return call.star()
-                && call.name().isSimple()
-                && call.name().last().text().equals("count")
-                && call.filter() == null
-                && call.over() == null
-                && !call.distinct();
+    private ExpressionBinder binder(RowScope row, String clause) {
+        return new ExpressionBinder(
+                context,
+                new DeferredScope(row, () -> {
+                    throw new NeedsOptimizer();
+                }),
+                clause);
     }
 
-    /**
-     * Plans the input of a locking query: the result columns, followed by the row key and the encoded row.
-     *
-     * @param node a query without DISTINCT, grouping or windows
-     * @param table the only table in FROM
-     */
-    static @Nullable RowsPlan planLockingInput(
-            Select node, TableDef table, @Nullable Identifier alias, ParameterTypes parameters) {
-        SimpleSelectPlanner select = new SimpleSelectPlanner(node, table, alias, parameters);
-        for (SelectItem item : node.items()) {
-            if (!select.add(item)) {
-                return null;
-            }
-        }
-        select.output.add(select.scope.use(TableColumns.KEY));
-        select.output.add(select.scope.use(TableColumns.ROW));
-        if (node.where() == null) {
-            return select.rows(select.scan(KeyBounds.all()));
-        }
-        KeyCondition key = KeyCondition.of(node.where(), select.scope, select.binder);
-        if (key != null) {
-            return select.rows(key.plan(select.scope.usedColumns()));
-        }
-        KeyBounds interval = KeyInterval.of(node.where(), select.scope, select.binder);
-        return interval == null ? null : select.rows(select.scan(interval));
+    private List<OutputColumn> outputs(RowScope row) {
+        return context.coercer()
+                .resolve(binder(row, "SELECT").bindSelectList(select.items(), targets), targets, select);
     }
 
-    private boolean add(SelectItem item) {
-        if (item instanceof SelectItem.AllColumns all) {
-            if (all.qualifier() != null && !scope.isThisTable(all.qualifier())) {
-                return false;
-            }
-            for (int i = 0; i < table.columns().size(); i++) {
-                addColumn(i, null);
-            }
-            return true;
-        }
-        SelectItem.SelectExpression selected = (SelectItem.SelectExpression) item;
-        Expression expression = selected.expression();
-        if (expression instanceof ColumnReference reference) {
-            int ordinal = scope.ordinal(reference.name());
-            if (ordinal >= 0) {
-                addColumn(ordinal, selected.alias());
-            }
-            return ordinal >= 0;
-        }
-        Expr bound = binder.bind(expression);
-        if (bound == null) {
-            return false;
-        }
-        String label = label(selected.alias());
-        output.add(bound);
-        columns.add(new ResultColumn(label, label, bound.type(), bound.nullable(), null));
-        return true;
+    private PlannedQuery planConstants() {
+        List<OutputColumn> outputs = outputs(new RowScope());
+        List<Expr> values = OutputColumn.exprs(outputs);
+        return new PlannedQuery(ValuesScan.of(List.of(values), Exprs.types(values)), OutputColumn.columns(outputs));
     }
 
-    /**
-     * Returns the label of the next result column. An expression without an alias gets the same generated label as in
-     * the Calcite planner.
-     */
-    private String label(@Nullable Identifier alias) {
-        return alias == null ? "expr$" + columns.size() : alias.text();
+    private @Nullable PlannedQuery planCount(TableDef table) {
+        if (select.where() != null
+                || select.items().size() != 1
+                || !(select.items().get(0) instanceof SelectItem.SelectExpression item)
+                || !(item.expression() instanceof FunctionCall call)
+                || !call.star()
+                || !call.name().toString().equals("count")
+                || call.filter() != null
+                || call.over() != null
+                || !call.withinGroup().isEmpty()) {
+            return null;
+        }
+        String label = item.alias() == null ? "count" : item.alias().text();
+        return new PlannedQuery(
+                new CountRows(table), List.of(new ResultColumn(label, label, SqlType.BIGINT, false, null)));
     }
 
-    private void addColumn(int ordinal, @Nullable Identifier alias) {
-        ColumnDef column = table.columns().get(ordinal);
-        output.add(scope.use(ordinal));
-        columns.add(new ResultColumn(
-                alias == null ? column.name() : alias.text(),
-                column.name(),
-                column.type(),
-                column.nullable(),
-                table.name()));
+    private @Nullable PlannedQuery planScan(TableDef table, RowScope row, List<LockClause> locks) {
+        List<OutputColumn> outputs = outputs(row);
+        Expr where =
+                select.where() == null ? Literal.TRUE : binder(row, "WHERE").bindCondition(select.where());
+        KeyAccess access = chooseAccess(table, ScanConditions.of(Exprs.conjuncts(where), TableTerms.ofColumns(table)));
+        if (access == null) {
+            return null;
+        }
+        List<Expr> values =
+                OutputColumn.exprs(outputs).stream().map(scanned::defer).toList();
+        List<LockRows.Target> locked = LockClauses.resolve(locks, row, context, scanned::add);
+        Plan plan = scan(table, access);
+        if (!locked.isEmpty()) {
+            plan = new LockRows(plan, locked);
+        }
+        return new PlannedQuery(
+                Exprs.isIdentity(values, scanned.size()) ? plan : Project.of(plan, values),
+                OutputColumn.columns(outputs));
+    }
+
+    /** Returns an access path that no other path can improve on. */
+    private static @Nullable KeyAccess chooseAccess(TableDef table, ScanConditions conditions) {
+        KeyAccess primary = conditions.access(table, null);
+        if (primary.isUniqueLookup() || primary.residual().isEmpty()) {
+            return primary;
+        }
+        return table.indexes().stream()
+                .filter(IndexDef::coversAllRows)
+                .map(index -> conditions.access(table, index))
+                .filter(KeyAccess::isUniqueLookup)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Plan scan(TableDef table, KeyAccess access) {
+        Expr filter = access.residual().isEmpty() ? null : scanned.defer(Logical.and(access.residual()));
+        List<Integer> columns = scanned.expressions().stream()
+                .map(column -> TableColumns.ofField(table, ((ColumnRef) column).index()))
+                .toList();
+        return access.plan(
+                columns,
+                false,
+                filter,
+                access.isUniqueLookup() ? 1 : access.bounds().isEmpty() ? FULL_SCAN_ESTIMATE : RANGE_SCAN_ESTIMATE);
+    }
+
+    /** Abandons the fast path when the binder meets a subquery or a function that is not scalar. */
+    private static final class NeedsOptimizer extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        NeedsOptimizer() {
+            super(null, null, false, false);
+        }
     }
 }

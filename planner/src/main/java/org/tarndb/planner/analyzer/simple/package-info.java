@@ -1,7 +1,4 @@
-/**
- * The fast path for key lookups, simple scans, {@code INSERT ... VALUES}, and UPDATE or DELETE by key. These statements
- * are planned without loading Calcite. Their results, types and errors must match those of the Calcite planner.
- */
+/** The fast path, which plans key lookups and simple scans without loading Calcite. */
 @NullMarked
 package org.tarndb.planner.analyzer.simple;
 

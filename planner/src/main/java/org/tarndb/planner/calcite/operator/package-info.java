@@ -1,7 +1,4 @@
-/**
- * Declarations of Tarn's operators and functions for Calcite's validator. A function that is not declared here is
- * reported as undefined.
- */
+/** Wrappers that carry Tarn's expressions, aggregates and operators through Calcite's algebra. */
 @NullMarked
 package org.tarndb.planner.calcite.operator;
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.calcite.schema;
 
-import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -8,27 +7,15 @@ import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableColumns;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.type.SqlType;
 
-/**
- * An adapter that exposes a base table to Calcite. The target of UPDATE or DELETE has two extra pseudo-columns: the row
- * key and the encoded row.
- */
+/** An adapter that exposes a base table to Calcite. Its columns are followed by the encoded key and the encoded row. */
 public final class CatalogTable extends AbstractTable {
-    /** The name of the row key pseudo-column. The NUL prefix keeps pseudo-columns apart from user columns. */
-    public static final String KEY_COLUMN = "\u0000key";
-
-    public static final String ROW_COLUMN = "\u0000row";
-
     private final TableDef table;
-    private final boolean target;
     private final @Nullable AsOfVersion asOf;
 
-    public CatalogTable(TableDef table, boolean target, @Nullable AsOfVersion asOf) {
+    public CatalogTable(TableDef table, @Nullable AsOfVersion asOf) {
         this.table = table;
-        this.target = target;
         this.asOf = asOf;
     }
 
@@ -43,26 +30,13 @@ public final class CatalogTable extends AbstractTable {
 
     /** Maps a Calcite field index to a column ordinal or a {@link TableColumns} pseudo-column. */
     public int column(int field) {
-        int pseudoColumn = field - table.columns().size();
-        return pseudoColumn < 0 ? field : pseudoColumn == 0 ? TableColumns.KEY : TableColumns.ROW;
-    }
-
-    /** Returns the result of {@link #column} for every field, in order. */
-    public List<Integer> columns() {
-        int fields = table.columns().size() + (target ? 2 : 0);
-        return IntStream.range(0, fields).map(this::column).boxed().toList();
+        return TableColumns.ofField(table, field);
     }
 
     @Override
     public RelDataType getRowType(RelDataTypeFactory factory) {
-        RelDataTypeFactory.Builder builder = factory.builder();
-        for (ColumnDef column : table.columns()) {
-            builder.add(column.name(), TypeMapping.toCalcite(factory, column.type(), column.nullable()));
-        }
-        if (target) {
-            RelDataType bytes = TypeMapping.toCalcite(factory, SqlType.BYTEA, false);
-            builder.add(KEY_COLUMN, bytes).add(ROW_COLUMN, bytes);
-        }
-        return builder.build();
+        return TypeMapping.rowType(IntStream.range(0, table.columns().size() + 2)
+                .mapToObj(field -> TableColumns.type(table, column(field)))
+                .toList());
     }
 }

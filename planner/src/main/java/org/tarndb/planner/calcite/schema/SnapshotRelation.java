@@ -28,10 +28,6 @@ public final class SnapshotRelation extends AbstractTable {
         this.rowCount = snapshot.rowCount();
     }
 
-    public List<String> columnNames() {
-        return columns.stream().map(SnapshotColumn::name).toList();
-    }
-
     public List<SqlType> columnTypes() {
         return columns.stream().map(SnapshotColumn::type).toList();
     }
@@ -47,10 +43,6 @@ public final class SnapshotRelation extends AbstractTable {
 
     @Override
     public RelDataType getRowType(RelDataTypeFactory factory) {
-        RelDataTypeFactory.Builder builder = factory.builder();
-        for (SnapshotColumn column : columns) {
-            builder.add(column.name(), TypeMapping.toCalcite(factory, column.type(), column.isNullable()));
-        }
-        return builder.build();
+        return TypeMapping.rowType(columnTypes());
     }
 }

@@ -1,16 +1,13 @@
 package org.tarndb.planner.calcite.schema;
 
 import java.util.List;
-import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.storage.type.SqlType;
 
-/** A system view, exposed to Calcite as a table whose rows are computed on each scan. */
-public final class VirtualTable extends AbstractTable {
+/** A system view, whose rows are computed on each scan. */
+public final class VirtualTable {
     /** A view column. All view columns are nullable. */
     public record Column(String name, SqlType type) {}
 
@@ -48,14 +45,5 @@ public final class VirtualTable extends AbstractTable {
         Plan scan = new VirtualScan(
                 "information_schema." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);
         return asOf == null ? scan : asOf.wrap(scan);
-    }
-
-    @Override
-    public RelDataType getRowType(RelDataTypeFactory factory) {
-        RelDataTypeFactory.Builder builder = factory.builder();
-        for (Column column : columns) {
-            builder.add(column.name(), TypeMapping.toCalcite(factory, column.type(), true));
-        }
-        return builder.build();
     }
 }

@@ -12,11 +12,11 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.StoreAssignment;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -145,7 +145,7 @@ final class AlterTableExecutor {
         if (column.type().equals(type)) {
             return;
         }
-        if (!StoreAssignment.isAllowed(column.type(), type)) {
+        if (!Coercions.isAllowed(column.type(), type, Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
                     setType,
                     ErrorCode.DATATYPE_MISMATCH,

@@ -19,7 +19,7 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.TableScope;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -91,7 +91,9 @@ final class IndexShapeBuilder {
     }
 
     private int ordinal(ColumnReference reference) {
-        int ordinal = new TableScope(table, null).ordinal(reference.name());
+        int ordinal = RowScope.of(table, null).column(reference.name()) == null
+                ? -1
+                : table.ordinalOf(reference.name().last().text());
         return ordinal >= 0 ? ordinal : ObjectNames.requireColumn(table, flatten(reference));
     }
 

@@ -20,12 +20,10 @@ import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.SettingValues;
-import org.tarndb.planner.analyzer.SimpleBinder;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.StoreAssignment;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
@@ -155,18 +153,7 @@ final class TableSpecBuilder {
      * @throws TarnException if the expression is unsupported or cannot be assigned to the column
      */
     static String validateDefault(Expression node, SqlType type, String column) {
-        ParameterTypes parameters = new ParameterTypes(List.of());
-        Expr value = new SimpleBinder(null, parameters).bind(node);
-        if (value == null || !parameters.toList().isEmpty()) {
-            throw StatementErrors.unsupported("this DEFAULT expression", node);
-        }
-        if (!StoreAssignment.isAllowed(value, type)) {
-            throw errorAt(
-                    node,
-                    ErrorCode.DATATYPE_MISMATCH,
-                    "column \"" + column + "\" is of type " + type + " but default expression is of type "
-                            + value.type());
-        }
+        Expr value = DefaultBinder.require(new ColumnDef(column, type, true, SqlPrinter.print(node)));
         if (value instanceof Literal literal) {
             Casts.assign(literal.value(), literal.type(), type, column, ZoneOffset.UTC);
         }

@@ -61,7 +61,7 @@ public record Aggregate(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new AggregateOperator(this, context);
     }
 
@@ -108,8 +108,8 @@ public record Aggregate(
         private void readInput() {
             Batch batch;
             while ((batch = input.next()) != null) {
-                context.cancellation().throwIfCancelled();
                 for (GroupTable table : tables) {
+                    context.cancellation().throwIfCancelled();
                     table.add(batch);
                 }
             }

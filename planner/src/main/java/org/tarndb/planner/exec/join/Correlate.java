@@ -38,7 +38,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new CorrelateOperator(this, context);
     }
 
@@ -65,6 +65,10 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         @Override
         public @Nullable Batch next() {
+            if (right != null && leftBatch != null) {
+                // Another copy of this join may have run since the last call.
+                context.bind(plan.correlationId(), leftBatch.row(leftRow));
+            }
             while (!output.isFull()) {
                 context.cancellation().throwIfCancelled();
                 if (right == null && !startRow()) {

@@ -65,7 +65,7 @@ public record HashJoin(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return JoinOperator.open(this, context);
     }
 }

@@ -40,7 +40,7 @@ public record NestedLoopJoin(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return JoinOperator.open(this, context);
     }
 }

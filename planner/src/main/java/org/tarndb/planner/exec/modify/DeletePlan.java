@@ -36,7 +36,7 @@ public final class DeletePlan implements DmlPlan {
     @Override
     public long run(StatementScope scope, StatementContext context) {
         long deleted = 0;
-        try (Operator rows = source.open(context.execution(scope.view()))) {
+        try (Operator rows = source.open(context.execution(scope))) {
             for (Batch batch; (batch = rows.next()) != null; ) {
                 context.cancellation().throwIfCancelled();
                 for (int row = 0; row < batch.size(); row++) {
@@ -56,7 +56,7 @@ public final class DeletePlan implements DmlPlan {
     }
 
     @Override
-    public List<String> explain() {
-        return Explainer.explain("Delete " + table.name(), source);
+    public List<String> explain(Explainer explainer) {
+        return explainer.format("Delete " + table.name(), source);
     }
 }

@@ -46,7 +46,7 @@ public final class InsertPlan implements DmlPlan {
 
     @Override
     public long run(StatementScope scope, StatementContext context) {
-        ExecutionContext execution = context.execution(scope.view());
+        ExecutionContext execution = context.execution(scope);
         long inserted = 0;
         try (Operator rows = source.open(execution)) {
             for (Batch batch; (batch = rows.next()) != null; ) {
@@ -79,7 +79,7 @@ public final class InsertPlan implements DmlPlan {
     }
 
     @Override
-    public List<String> explain() {
-        return Explainer.explain("Insert " + assembler.table().name(), source);
+    public List<String> explain(Explainer explainer) {
+        return explainer.format("Insert " + assembler.table().name(), source);
     }
 }

@@ -1,70 +1,82 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.api.Rows;
+import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.Project;
-import org.tarndb.planner.exec.RowBuffer;
-import org.tarndb.planner.exec.sort.Limit;
-import org.tarndb.planner.exec.sort.Sort;
-import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.BooleanVector;
-import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.planner.vector.DoubleVector;
-import org.tarndb.planner.vector.LongVector;
-import org.tarndb.planner.vector.ObjectVector;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 
 /**
- * The root node of a locking read, which locks result rows one at a time.
- *
- * <p>This node applies OFFSET and FETCH itself. Only successfully locked rows count toward them, and rows past the
- * limit are not locked. It is executed by {@link #run}, which materializes the result, and cannot be opened.
- *
- * @param input a plan that outputs the result columns, then the encoded key and row of each locked table. Both are NULL
- *     if an outer join found no row.
- * @param resultColumnCount the number of result columns
- * @param tables a description of each locked table and its lock mode, for EXPLAIN
- * @param offset see {@link Limit}
- * @param fetch see {@link Limit}
+ * A node that locks the table rows behind each input row, for FOR UPDATE and FOR SHARE. It produces one row at a time,
+ * so a LIMIT above it locks only the rows that it reads, and concurrent queries with SKIP LOCKED get different rows.
  */
-public record LockRows(
-        Plan input,
-        int resultColumnCount,
-        List<String> tables,
-        @Nullable CompiledExpr offset,
-        @Nullable CompiledExpr fetch)
-        implements Plan {
-    public LockRows {
-        tables = List.copyOf(tables);
+public record LockRows(Plan input, List<Target> targets) implements Plan {
+    private static final double MAX_WAIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /**
+     * A table whose rows are locked.
+     *
+     * @param keyColumn the input column with the encoded key, which is NULL if an outer join found no row
+     * @param rowColumn the input column with the encoded row
+     * @param seconds the argument of WAIT, or null for other policies
+     */
+    public record Target(
+            String alias,
+            TableDef table,
+            int keyColumn,
+            int rowColumn,
+            LockMode mode,
+            WaitPolicy policy,
+            @Nullable CompiledExpr seconds) {
+        private LockWait lockWait(ExecutionContext context) {
+            return switch (policy) {
+                case UNSPECIFIED -> LockWait.DEFAULT;
+                case NOWAIT -> LockWait.NOWAIT;
+                case SKIP_LOCKED -> LockWait.SKIP_LOCKED;
+                case WAIT ->
+                    LockWait.atMost(nanos(Objects.requireNonNull(seconds).value(context)));
+            };
+        }
+
+        @Override
+        public String toString() {
+            return alias
+                    + (mode == LockMode.SHARED ? " for share" : " for update")
+                    + switch (policy) {
+                        case UNSPECIFIED -> "";
+                        case NOWAIT -> " nowait";
+                        case SKIP_LOCKED -> " skip locked";
+                        case WAIT -> " wait " + seconds;
+                    };
+        }
     }
 
-    /** Adds locking on top of a plan, moving the plan's OFFSET and FETCH into the new node. */
-    public static LockRows above(Plan plan, int resultColumnCount, List<String> tables) {
-        if (plan instanceof Limit limit) {
-            return new LockRows(limit.input(), resultColumnCount, tables, limit.offset(), limit.fetch());
+    public LockRows {
+        targets = List.copyOf(targets);
+    }
+
+    private static long nanos(@Nullable Object seconds) {
+        if (!(seconds instanceof Double number) || !(number >= 0)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "WAIT timeout must be a non-negative number of seconds, not "
+                            + (seconds == null ? "NULL" : seconds));
         }
-        if (plan instanceof TopN top) {
-            return new LockRows(
-                    new Sort(top.input(), top.keys()), resultColumnCount, tables, top.offset(), top.fetch());
-        }
-        if (plan instanceof Project project) {
-            LockRows below = above(project.input(), resultColumnCount, tables);
-            return new LockRows(
-                    new Project(below.input, project.expressions()),
-                    resultColumnCount,
-                    tables,
-                    below.offset,
-                    below.fetch);
-        }
-        return new LockRows(plan, resultColumnCount, tables, null, null);
+        return (long) (Math.min(number, MAX_WAIT_SECONDS) * NANOS_PER_SECOND);
     }
 
     @Override
@@ -74,13 +86,12 @@ public record LockRows(
 
     @Override
     public List<SqlType> outputTypes() {
-        return input.outputTypes().subList(0, resultColumnCount);
+        return input.outputTypes();
     }
 
     @Override
     public String describe() {
-        return "LockRows " + String.join(", ", tables) + (fetch == null ? "" : " limit " + fetch)
-                + (offset == null ? "" : " offset " + offset);
+        return targets.stream().map(Target::toString).collect(Collectors.joining(", ", "LockRows ", ""));
     }
 
     @Override
@@ -89,141 +100,63 @@ public record LockRows(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
-        throw TarnException.internal("LockRows must be executed with run()");
+    public Operator createOperator(ExecutionContext context) {
+        return new LockOperator(this, context);
     }
 
-    /**
-     * Runs the input and returns the rows that were locked.
-     *
-     * @param columns the metadata of the result columns
-     * @throws TarnException if evaluation or locking fails; OUT_OF_MEMORY if the result exceeds the memory budget
-     */
-    public Rows run(RowLocker locker, List<ResultColumn> columns, ExecutionContext context) {
-        long toSkip = Limit.evaluateOffset(offset, context);
-        long remaining = Limit.evaluateFetch(fetch, context);
-        BufferedRows locked = new BufferedRows(columns, outputTypes(), context);
-        context.setRowGoal(Limit.saturatedAdd(toSkip, remaining));
-        try (Operator rows = input.open(context)) {
-            for (Batch batch; remaining > 0 && (batch = rows.next()) != null; ) {
-                for (int i = 0; i < batch.size() && remaining > 0; i++) {
-                    int position = batch.position(i);
-                    context.cancellation().throwIfCancelled();
-                    if (!lock(locker, batch, position)) {
-                        continue;
+    private static final class LockOperator implements Operator {
+        private final List<Target> targets;
+        private final List<LockWait> waits;
+        private final ExecutionContext context;
+        private final BatchBuilder output;
+        private final Operator input;
+        private @Nullable Batch batch;
+        private int nextRow;
+
+        LockOperator(LockRows plan, ExecutionContext context) {
+            this.targets = plan.targets;
+            this.waits =
+                    targets.stream().map(target -> target.lockWait(context)).toList();
+            this.context = context;
+            this.output = new BatchBuilder(plan.outputTypes(), 1);
+            this.input = plan.input.open(context);
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            while (true) {
+                context.cancellation().throwIfCancelled();
+                if (batch == null || nextRow == batch.size()) {
+                    batch = input.next();
+                    nextRow = 0;
+                    if (batch == null) {
+                        return null;
                     }
-                    if (toSkip > 0) {
-                        toSkip--;
-                    } else {
-                        locked.add(batch, position);
-                        remaining--;
-                    }
+                }
+                @Nullable Object[] row = batch.row(nextRow++);
+                if (lock(row)) {
+                    output.add(row);
+                    return output.build();
                 }
             }
         }
-        return locked;
-    }
 
-    private boolean lock(RowLocker locker, Batch batch, int position) {
-        for (int table = 0; table < tables.size(); table++) {
-            Object key = batch.column(resultColumnCount + 2 * table).get(position);
-            Object row = batch.column(resultColumnCount + 2 * table + 1).get(position);
-            if (key != null && row != null && !locker.lock(table, (byte[]) key, (byte[]) row)) {
-                return false;
+        /** Returns false if the row must be skipped. */
+        private boolean lock(@Nullable Object[] values) {
+            for (int i = 0; i < targets.size(); i++) {
+                Target target = targets.get(i);
+                if (values[target.keyColumn] instanceof byte[] key
+                        && values[target.rowColumn] instanceof byte[] row
+                        && !context.scope().rows().lockRow(target.table, key, row, target.mode, waits.get(i))) {
+                    return false;
+                }
             }
-        }
-        return true;
-    }
-
-    /** A callback that acquires row locks. */
-    @FunctionalInterface
-    public interface RowLocker {
-        /**
-         * Locks a row that the query has read.
-         *
-         * @param table an index into the list of locked tables
-         * @return false if the row must be skipped
-         */
-        boolean lock(int table, byte[] key, byte[] row);
-    }
-
-    /** A fully materialized query result. */
-    private static final class BufferedRows implements Rows {
-        private final List<ResultColumn> columns;
-        private final RowBuffer rows;
-        private int current = -1;
-
-        BufferedRows(List<ResultColumn> columns, List<SqlType> types, ExecutionContext context) {
-            this.columns = columns;
-            this.rows = new RowBuffer(types, context.memory(), "LockRows");
-        }
-
-        /** Appends a row, dropping any columns beyond the result columns. */
-        void add(Batch batch, int position) {
-            rows.append(batch, position);
-        }
-
-        @Override
-        public List<ResultColumn> columns() {
-            return columns;
-        }
-
-        @Override
-        public boolean next() {
-            if (current < rows.size()) {
-                current++;
-            }
-            return current < rows.size();
-        }
-
-        private ColumnVector vector(int column) {
-            if (current < 0 || current >= rows.size()) {
-                throw TarnException.internal("result is not positioned on a row");
-            }
-            return rows.vector(current, column);
-        }
-
-        private int position() {
-            return RowBuffer.position(current);
-        }
-
-        @Override
-        public boolean isNull(int column) {
-            return vector(column).isNull(position());
-        }
-
-        @Override
-        public boolean getBoolean(int column) {
-            return ((BooleanVector) vector(column)).values()[position()];
-        }
-
-        @Override
-        public long getLong(int column) {
-            return ((LongVector) vector(column)).values()[position()];
-        }
-
-        @Override
-        public double getDouble(int column) {
-            return ((DoubleVector) vector(column)).values()[position()];
-        }
-
-        @Override
-        public Object getObject(int column) {
-            Object value = ((ObjectVector) vector(column)).values()[position()];
-            if (value == null) {
-                throw TarnException.internal("column " + column + " is unexpectedly null");
-            }
-            return value;
-        }
-
-        @Override
-        public @Nullable Object get(int column) {
-            return vector(column).get(position());
+            return true;
         }
 
         @Override
         public void close() {
-            rows.close();
+            input.close();
         }
     }
 }

@@ -45,7 +45,7 @@ public final class UpdatePlan implements DmlPlan {
     @Override
     public long run(StatementScope scope, StatementContext context) {
         long updated = 0;
-        try (Operator rows = source.open(context.execution(scope.view()))) {
+        try (Operator rows = source.open(context.execution(scope))) {
             for (Batch batch; (batch = rows.next()) != null; ) {
                 context.cancellation().throwIfCancelled();
                 for (int row = 0; row < batch.size(); row++) {
@@ -84,7 +84,7 @@ public final class UpdatePlan implements DmlPlan {
     }
 
     @Override
-    public List<String> explain() {
-        return Explainer.explain("Update " + assembler.table().name(), source);
+    public List<String> explain(Explainer explainer) {
+        return explainer.format("Update " + assembler.table().name(), source);
     }
 }

@@ -37,7 +37,7 @@ public record AsOf(Plan input, PointInTime point, Catalog catalog) implements Pl
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return input.open(context.at(point));
     }
 }

@@ -28,7 +28,7 @@ public record CountRows(TableDef table) implements Plan {
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new SingleBatchOperator(() -> {
             LongVector count = new LongVector(1);
             count.values()[0] = context.table(table).count();

@@ -1,25 +1,26 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.function.Arguments;
 import java.util.ArrayList;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.exec.BatchBuilder;
-import org.tarndb.planner.expr.Call;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
-import java.util.stream.IntStream;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.SetReturningFunction;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
+
 /**
  * A node that streams the rows of set-returning functions. Several calls advance together, and the shorter results are
  * padded with NULL.
@@ -27,43 +28,128 @@ import org.tarndb.storage.type.SqlType;
  * @param arguments the compiled arguments of each call
  * @param ordinality whether to append a column that numbers the rows from 1
  */
-public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality) implements Plan {
-private static final int DEFAULT_ROWS = 100;
+public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality)
+        implements Plan {
+    private static final int DEFAULT_ROWS = 100;
 
-/** Batches start small, because a lateral call runs once per outer row and often returns few rows. */
-private static final int FIRST_BATCH_ROWS = 16;
+    /** Batches start small, because a lateral call runs once per outer row and often returns few rows. */
+    private static final int FIRST_BATCH_ROWS = 16;
 
-/** A call whose arguments do not refer to input columns. */
-public record SetCall(ResolvedCall function, List<Expr> arguments) {}
+    /** A call whose arguments do not refer to input columns. */
+    public record SetCall(ResolvedCall function, List<Expr> arguments) {}
 
-public static FunctionScan of(List<SetCall> calls, boolean ordinality) { return new FunctionScan(calls.stream().map(SetCall::function).toList(), calls.stream().map(call -> ExprCompiler.compileAll(Call.of(call.function(), call.arguments()).arguments())).toList(), ordinality); }
+    public static FunctionScan of(List<SetCall> calls, boolean ordinality) {
+        return new FunctionScan(
+                calls.stream().map(SetCall::function).toList(),
+                calls.stream()
+                        .map(call -> ExprCompiler.compileAll(
+                                Call.of(call.function(), call.arguments()).arguments()))
+                        .toList(),
+                ordinality);
+    }
 
-@Override public List<SqlType> outputTypes() { List<SqlType> types = new ArrayList<>(); functions.forEach(function -> function.columns().forEach(column -> types.add(column.type()))); if (ordinality) { types.add(SqlType.BIGINT); } return types; }
+    @Override
+    public List<SqlType> outputTypes() {
+        List<SqlType> types = new ArrayList<>();
+        functions.forEach(function -> function.columns().forEach(column -> types.add(column.type())));
+        if (ordinality) {
+            types.add(SqlType.BIGINT);
+        }
+        return types;
+    }
 
-@Override public String describe() { return IntStream.range(0, functions.size()).mapToObj(i -> functions.get(i).definition().sqlName() + arguments.get(i)).collect(Collectors.joining(", ", "FunctionScan ", ordinality ? " with ordinality" : "")); }
+    @Override
+    public String describe() {
+        return IntStream.range(0, functions.size())
+                .mapToObj(i -> functions.get(i).definition().sqlName() + arguments.get(i))
+                .collect(Collectors.joining(", ", "FunctionScan ", ordinality ? " with ordinality" : ""));
+    }
 
-@Override public double estimatedRows() { return DEFAULT_ROWS; }
+    @Override
+    public double estimatedRows() {
+        return DEFAULT_ROWS;
+    }
 
-@Override public Operator open(ExecutionContext context) { List<Iterator<@Nullable Object[]>> results = new ArrayList<>(); for (int i = 0; i < functions.size(); i++) { results.add(invoke(functions.get(i), arguments.get(i), context)); } return new ScanOperator(this, results, context); }
+    @Override
+    public Operator createOperator(ExecutionContext context) {
+        List<Iterator<@Nullable Object[]>> results = new ArrayList<>();
+        for (int i = 0; i < functions.size(); i++) {
+            results.add(invoke(functions.get(i), arguments.get(i), context));
+        }
+        return new ScanOperator(this, results, context);
+    }
 
-private static Iterator<@Nullable Object[]> invoke(ResolvedCall function, List<CompiledExpr> expressions, ExecutionContext context) {
-List<SqlType> types = expressions.stream().map(expression -> expression.source().type()).toList(); Arguments values = new Arguments(types, function.resultType(), context);
-for (int i = 0; i < values.count(); i++) { values.set(i, expressions.get(i).value(context)); if (values.isNull(i) && function.definition().nullPolicy().isStrict()) { return Collections.emptyIterator(); } }
-return function.definition().implementation(SetReturningFunction.class).apply(values); }
+    private static Iterator<@Nullable Object[]> invoke(
+            ResolvedCall function, List<CompiledExpr> expressions, ExecutionContext context) {
+        List<SqlType> types = expressions.stream()
+                .map(expression -> expression.source().type())
+                .toList();
+        Arguments values = new Arguments(types, function.resultType(), context);
+        for (int i = 0; i < values.count(); i++) {
+            values.set(i, expressions.get(i).value(context));
+            if (values.isNull(i) && function.definition().nullPolicy().isStrict()) {
+                return Collections.emptyIterator();
+            }
+        }
+        return function.definition().implementation(SetReturningFunction.class).apply(values);
+    }
 
-private static final class ScanOperator implements Operator { private final FunctionScan plan; private final List<Iterator<@Nullable Object[]>> results; private final ExecutionContext context; private long rowCount;
+    private static final class ScanOperator implements Operator {
+        private final FunctionScan plan;
+        private final List<Iterator<@Nullable Object[]>> results;
+        private final ExecutionContext context;
+        private long rowCount;
 
-ScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) { this.plan = plan; this.results = results; this.context = context; }
+        ScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) {
+            this.plan = plan;
+            this.results = results;
+            this.context = context;
+        }
 
-@Override public @Nullable Batch next() { context.cancellation().throwIfCancelled(); if (!hasNext()) { return null; }
-BatchBuilder batch = new BatchBuilder(plan.outputTypes(), (int) Math.min(Batch.CAPACITY, FIRST_BATCH_ROWS + rowCount));
-while (!batch.isFull() && hasNext()) { addRow(batch); } return batch.build(); }
+        @Override
+        public @Nullable Batch next() {
+            context.cancellation().throwIfCancelled();
+            if (!hasNext()) {
+                return null;
+            }
+            BatchBuilder batch =
+                    new BatchBuilder(plan.outputTypes(), (int) Math.min(Batch.CAPACITY, FIRST_BATCH_ROWS + rowCount));
+            while (!batch.isFull() && hasNext()) {
+                addRow(batch);
+            }
+            return batch.build();
+        }
 
-private boolean hasNext() { for (Iterator<?> result : results) { if (result.hasNext()) { return true; } } return false; }
+        private boolean hasNext() {
+            for (Iterator<?> result : results) {
+                if (result.hasNext()) {
+                    return true;
+                }
+            }
+            return false;
+        }
 
-private void addRow(BatchBuilder batch) { int column = 0;
-for (int i = 0; i < results.size(); i++) { @Nullable Object[] row = results.get(i).hasNext() ? results.get(i).next() : new @Nullable Object[plan.functions.get(i).columns().size()]; for (Object value : row) { batch.set(column++, value); } }
-rowCount++; if (plan.ordinality) { batch.set(column, rowCount); } batch.endRow(); }
+        private void addRow(BatchBuilder batch) {
+            int column = 0;
+            for (int i = 0; i < results.size(); i++) {
+                @Nullable
+                Object[] row = results.get(i).hasNext()
+                        ? results.get(i).next()
+                        : new @Nullable Object[plan.functions.get(i).columns().size()];
+                for (Object value : row) {
+                    batch.set(column++, value);
+                }
+            }
+            rowCount++;
+            if (plan.ordinality) {
+                batch.set(column, rowCount);
+            }
+            batch.endRow();
+        }
 
-@Override public void close() { results.clear(); } }
+        @Override
+        public void close() {
+            results.clear();
+        }
+    }
 }

@@ -63,7 +63,7 @@ public record IndexOnlyScan(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
         List<KeyRange> ranges = KeyRanges.of(bounds, table.indexCodec(index), context);
         return new ScanOperator(

@@ -1,10 +1,13 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -19,23 +22,48 @@ import org.tarndb.storage.type.TypeKind;
  *
  * @param points the allowed values of each leading key part; no inner list is empty
  * @param intervals the allowed intervals of the next key part, or an empty list if it is unrestricted
+ * @param excluded keys within these bounds that the scan skips
  */
-public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
+public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded) {
     private static final KeyBounds ALL = new KeyBounds(List.of(), List.of());
 
-    /**
-     * An equality bound on a key part.
-     *
-     * @param matchesNull whether a NULL value selects NULL keys, as in IS NULL and IS NOT DISTINCT FROM
-     */
-    public record Point(CompiledExpr value, boolean matchesNull) {
+    /** The ways in which the value of a {@link Point} selects keys. */
+    public enum Match {
+        EQUAL,
+        /** A NULL value selects NULL keys, as in IS NULL. */
+        NOT_DISTINCT,
+        /** The value is an array, as in {@code = ANY}. */
+        ANY_ELEMENT
+    }
+
+    /** An equality bound on a key part. */
+    public record Point(CompiledExpr value, Match match) {
         public static Point of(Expr value) {
-            return new Point(ExprCompiler.compile(value), false);
+            return new Point(ExprCompiler.compile(value), Match.EQUAL);
+        }
+
+        /** Returns the selected values of a key part, in which null stands for NULL keys. */
+        List<@Nullable Object> keys(SqlType part, EvaluationContext context) {
+            Object result = value.value(context);
+            if (result == null) {
+                return match == Match.NOT_DISTINCT ? Collections.singletonList(null) : List.of();
+            }
+            boolean array = match == Match.ANY_ELEMENT;
+            SqlType type =
+                    array ? value.source().type().element() : value.source().type();
+            List<@Nullable Object> keys = new ArrayList<>();
+            for (Object element : array ? SqlType.elements(result) : List.of(result)) {
+                Object key = element == null ? null : Bound.equal(part, type, element);
+                if (key != null) {
+                    keys.add(key);
+                }
+            }
+            return keys;
         }
 
         @Override
         public String toString() {
-            return value.toString();
+            return (match == Match.ANY_ELEMENT ? "ANY " : "") + value;
         }
     }
 
@@ -67,6 +95,10 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
     public KeyBounds {
         points = points.stream().map(List::copyOf).toList();
         intervals = List.copyOf(intervals);
+    }
+
+    public KeyBounds(List<List<Point>> points, List<Interval> intervals) {
+        this(points, intervals, List.of());
     }
 
     public static KeyBounds all() {
@@ -111,6 +143,7 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals) {
             text.append(text.isEmpty() ? "" : ", ");
             text.append("in ").append(intervals.size() == 1 ? intervals.get(0) : intervals);
         }
+        excluded.forEach(bounds -> text.append(" except ").append(bounds));
         return text.toString();
     }
 }

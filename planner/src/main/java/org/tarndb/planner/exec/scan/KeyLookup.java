@@ -47,7 +47,7 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new SingleBatchOperator(() -> find(context));
     }
 

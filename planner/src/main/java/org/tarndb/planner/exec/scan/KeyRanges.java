@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
@@ -46,7 +47,35 @@ public final class KeyRanges {
                 ranges.addInterval(prefixes, part, interval, result);
             }
         }
-        return merge(result);
+        List<KeyRange> remaining = merge(result);
+        for (KeyBounds excluded : bounds.excluded()) {
+            for (KeyRange hole : of(excluded, codec, context)) {
+                remaining = subtract(remaining, hole);
+            }
+        }
+        return remaining;
+    }
+
+    private static List<KeyRange> subtract(List<KeyRange> ranges, KeyRange hole) {
+        List<KeyRange> remaining = new ArrayList<>();
+        for (KeyRange range : ranges) {
+            if (precedes(range.from(), hole.from())) {
+                remaining.add(
+                        precedes(hole.from(), range.to())
+                                ? new KeyRange(range.from(), true, hole.from(), false)
+                                : range);
+            }
+            if (precedes(hole.to(), range.to())) {
+                remaining.add(
+                        precedes(range.from(), hole.to()) ? new KeyRange(hole.to(), true, range.to(), false) : range);
+            }
+        }
+        return remaining;
+    }
+
+    /** Compares two ends of ranges, of which null is the highest. */
+    private static boolean precedes(byte @Nullable [] a, byte @Nullable [] b) {
+        return a != null && (b == null || Arrays.compareUnsigned(a, b) < 0);
     }
 
     /** Returns an encoded key prefix for every combination of the point values. */
@@ -56,18 +85,14 @@ public final class KeyRanges {
         combinations.add(new @Nullable Object[count]);
         for (int i = 0; i < count; i++) {
             List<@Nullable Object[]> extended = new ArrayList<>();
+            List<@Nullable Object> values = new ArrayList<>();
             for (KeyBounds.Point point : bounds.points().get(i)) {
-                Object rawValue = point.value().value(context);
-                Object value = rawValue == null
-                        ? null
-                        : Bound.equal(
-                                codec.part(i).type(), point.value().source().type(), rawValue);
-                if (value == null
-                        && !(rawValue == null
-                                && point.matchesNull()
-                                && codec.part(i).nullable())) {
-                    continue;
-                }
+                values.addAll(point.keys(codec.part(i).type(), context));
+            }
+            if (!codec.part(i).nullable()) {
+                values.removeIf(Objects::isNull);
+            }
+            for (Object value : values) {
                 for (@Nullable Object[] combination : combinations) {
                     @Nullable Object[] longer = combination.clone();
                     longer[i] = value;
@@ -77,7 +102,7 @@ public final class KeyRanges {
             combinations = extended;
         }
         return combinations.stream()
-                .map(values -> codec.encodePrefix(values, count))
+                .map(prefix -> codec.encodePrefix(prefix, count))
                 .toList();
     }
 

@@ -76,7 +76,7 @@ public record SnapshotScan(
 
     /** Evaluates the bounds while correlation variables are still bound. Rows are not read until first requested. */
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         SnapshotTable snapshot = context.tableSnapshot(source);
         if (!matches(snapshot)) {
             throw new TarnException(
@@ -144,14 +144,12 @@ public record SnapshotScan(
         }
 
         private void add(KeyBounds.Point point) {
-            Object rawValue = point.value().value(context);
-            if (rawValue == null) {
-                allowsNull |= point.matchesNull();
-                return;
-            }
-            Object value = Bound.equal(type, point.value().source().type(), rawValue);
-            if (value != null) {
-                add(Bound.at(value, true), Bound.at(value, true));
+            for (Object value : point.keys(type, context)) {
+                if (value == null) {
+                    allowsNull = true;
+                } else {
+                    add(Bound.at(value, true), Bound.at(value, true));
+                }
             }
         }
 

@@ -17,6 +17,12 @@ public final class TableColumns {
 
     private TableColumns() {}
 
+    /** Maps an index in a row of all table columns, the key and the encoded row to a column number. */
+    public static int ofField(TableDef table, int field) {
+        int hidden = field - table.columns().size();
+        return hidden < 0 ? field : hidden == 0 ? KEY : ROW;
+    }
+
     public static SqlType type(TableDef table, int column) {
         return column == UNUSED
                 ? SqlType.BOOLEAN

@@ -60,7 +60,7 @@ public record TableScan(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         TableView view = context.table(table);
         List<KeyRange> ranges = KeyRanges.of(bounds, table.keyCodec(), context);
         return new ScanOperator(

@@ -38,7 +38,7 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new ValuesOperator(rows, outputTypes, context);
     }
 

@@ -30,7 +30,7 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new VirtualScanOperator(source.rows(context).iterator(), outputTypes, context);
     }
 

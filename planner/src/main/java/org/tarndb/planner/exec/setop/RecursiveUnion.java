@@ -35,7 +35,7 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new RecursiveUnionOperator(this, context);
     }
 
@@ -65,6 +65,10 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
 
         @Override
         public @Nullable Batch next() {
+            if (workTable != null) {
+                // Another reference to the same query may have run since the last call.
+                context.setWorkTable(plan.workTableId(), workTable);
+            }
             while (true) {
                 context.cancellation().throwIfCancelled();
                 Batch batch = iteration.next();

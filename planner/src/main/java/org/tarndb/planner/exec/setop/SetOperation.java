@@ -36,7 +36,7 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         if (kind == SetKind.UNION && all) {
             return new UnionAll.UnionAllOperator(inputs, context);
         }

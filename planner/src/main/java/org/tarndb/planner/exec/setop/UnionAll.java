@@ -34,7 +34,7 @@ public record UnionAll(List<Plan> inputs) implements Plan {
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new UnionAllOperator(inputs, context);
     }
 

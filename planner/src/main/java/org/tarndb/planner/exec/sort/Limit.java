@@ -48,7 +48,7 @@ public record Limit(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         long skipped = evaluateOffset(offset, context);
         long limit = evaluateFetch(fetch, context);
         long outerGoal = context.rowGoal();
@@ -81,7 +81,9 @@ public record Limit(
                 ? Long.MAX_VALUE
                 : (Long) Objects.requireNonNull(Casts.cast(value, type, SqlType.BIGINT));
         if (count < 0) {
-            throw new TarnException(ErrorCode.INVALID_LIMIT, clause + " must not be negative");
+            throw new TarnException(
+                    clause.equals("LIMIT") ? ErrorCode.INVALID_LIMIT : ErrorCode.INVALID_OFFSET,
+                    clause + " must not be negative");
         }
         return count;
     }

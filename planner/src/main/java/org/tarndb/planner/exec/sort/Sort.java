@@ -36,7 +36,7 @@ public record Sort(Plan input, List<SortKey> keys) implements Plan {
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new SortOperator(input.open(context), input.outputTypes(), keys, context);
     }
 

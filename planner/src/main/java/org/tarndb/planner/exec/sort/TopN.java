@@ -66,7 +66,7 @@ public record TopN(
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         long skipped = Limit.evaluateOffset(offset, context);
         long fetched = Limit.evaluateFetch(fetch, context);
         if (withTies || Limit.saturatedAdd(skipped, fetched) > MAX_HEAP_ROWS) {
@@ -75,7 +75,13 @@ public record TopN(
                     ? new TiesOperator(sorted, input.outputTypes(), keys, skipped, fetched)
                     : new Limit.LimitOperator(sorted, skipped, fetched);
         }
-        Operator rows = input.open(context); try { return new TopNOperator(rows, input.outputTypes(), keys, (int) skipped, (int) fetched, context); } catch (RuntimeException e) { rows.close(); throw e; }
+        Operator rows = input.open(context);
+        try {
+            return new TopNOperator(rows, input.outputTypes(), keys, (int) skipped, (int) fetched, context);
+        } catch (RuntimeException e) {
+            rows.close();
+            throw e;
+        }
     }
 
     /**

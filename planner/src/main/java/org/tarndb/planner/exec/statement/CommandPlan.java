@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
 
 /**
  * The plan for a DDL or utility statement. It resolves names at execution time, so it is valid for any catalog version.
@@ -16,7 +17,7 @@ public non-sealed interface CommandPlan extends StatementPlan {
     String command();
 
     @Override
-    default List<String> explain() {
+    default List<String> explain(Explainer explainer) {
         return List.of(command());
     }
 }

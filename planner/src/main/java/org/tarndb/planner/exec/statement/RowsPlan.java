@@ -27,7 +27,7 @@ public record RowsPlan(Plan plan, List<ResultColumn> columns, List<SqlType> para
     }
 
     @Override
-    public List<String> explain() {
-        return Explainer.explain(plan);
+    public List<String> explain(Explainer explainer) {
+        return explainer.format(plan);
     }
 }

@@ -11,6 +11,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.PointInTime;
+import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.EvaluationContext;
@@ -20,6 +21,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.snapshot.SnapshotCall;
@@ -40,6 +42,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private final Consumer<String> warnings;
     private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
+    private @Nullable Profile profile;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
 
@@ -74,7 +77,8 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return parameters;
     }
 
-    @Override public Cancellation cancellation() {
+    @Override
+    public Cancellation cancellation() {
         return cancellation;
     }
 
@@ -107,7 +111,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
 
     /** Creates an operator context with a fresh memory budget. */
     public ExecutionContext execution(ReadView view) {
-        return new ExecutionContext(
+        ExecutionContext execution = new ExecutionContext(
                 view,
                 parameters,
                 cancellation,
@@ -116,6 +120,21 @@ public final class StatementContext implements EvaluationContext, VersionResolve
                 session,
                 env.entropy(),
                 this);
+        execution.setProfile(profile);
+        return execution;
+    }
+
+    /** Creates an operator context that reads the view of a writing statement and can lock rows. */
+    public ExecutionContext execution(StatementScope scope) {
+        ExecutionContext execution = execution(scope.view());
+        execution.setScope(scope);
+        return execution;
+    }
+
+    /** Starts measuring the operators that this execution opens. */
+    public Profile startProfile() {
+        profile = new Profile(env.clock()::nanoTime);
+        return profile;
     }
 
     /** Resolves an AS OF point on first use and returns the same version for the rest of the execution. */

@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
@@ -32,5 +33,5 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, C
     }
 
     /** Returns the lines of EXPLAIN output. */
-    List<String> explain();
+    List<String> explain(Explainer explainer);
 }

@@ -1,8 +1,5 @@
 package org.tarndb.planner.exec.window;
 
-import org.tarndb.storage.type.Interval;
-import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.type.TypeKind;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -13,13 +10,16 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The window frame boundaries for the rows of one partition. A frame consists of the rows from {@link #start}
@@ -59,7 +59,8 @@ final class FrameBounds {
 
     static TarnException invalidOffset(@Nullable Object value) {
         return new TarnException(
-                value == null ? ErrorCode.NULL_VALUE_NOT_ALLOWED : ErrorCode.INVALID_FRAME_OFFSET, "frame offset must not be " + (value == null ? "null" : "negative"));
+                value == null ? ErrorCode.NULL_VALUE_NOT_ALLOWED : ErrorCode.INVALID_FRAME_OFFSET,
+                "frame offset must not be " + (value == null ? "null" : "negative"));
     }
 
     int start(int row) {
@@ -158,11 +159,7 @@ final class FrameBounds {
             if (offset == null) {
                 return null;
             }
-            if (plan.order().size() != 1) {
-                throw new TarnException(
-                        ErrorCode.INVALID_QUERY,
-                        "RANGE with offset PRECEDING/FOLLOWING requires exactly one ORDER BY column");
-            }
+
             Object value = offset.value(context);
             if (value == null || isNegativeOrNaN(value)) {
                 throw FrameBounds.invalidOffset(value);
@@ -171,21 +168,25 @@ final class FrameBounds {
             SqlType keyType = plan.input().outputTypes().get(key.column());
             boolean following = bound.kind() == WindowFrame.BoundKind.FOLLOWING;
             Expr distance = offset.source();
-if (keyType.kind() == TypeKind.TIME) {
-// A bound must not wrap around at midnight, so times are treated as timestamps on the first day.
-keyType = SqlType.TIMESTAMP; distance = new Literal(SqlType.INTERVAL, Interval.ofMicros(((Interval) value).micros())); }
-Expr column = new ColumnRef(0, keyType, true);
-if (keyType.kind().isInteger()) {
-// A bound may lie outside the range of the key's type.
-column = new CastExpr(column, SqlType.NUMERIC); }
-Expr sum = Call.of(following == key.descending() ? "-" : "+", column, distance);
+            if (keyType.kind() == TypeKind.TIME) {
+                // A bound must not wrap around at midnight, so times are treated as timestamps on the first day.
+                keyType = SqlType.TIMESTAMP;
+                distance = new Literal(SqlType.INTERVAL, Interval.ofMicros(((Interval) value).micros()));
+            }
+            Expr column = new ColumnRef(0, keyType, true);
+            if (keyType.kind().isInteger()) {
+                // A bound may lie outside the range of the key's type.
+                column = new CastExpr(column, SqlType.NUMERIC);
+            }
+            Expr sum = Call.of(following == key.descending() ? "-" : "+", column, distance);
             return new RangeBound(key, keyType, ExprCompiler.compile(sum), following, context);
         }
 
         private static boolean isNegativeOrNaN(Object value) {
-            return value instanceof Interval interval ? interval.compareTo(Interval.ZERO) < 0 : !(((Number) value).doubleValue() >= 0);
+            return value instanceof Interval interval
+                    ? interval.compareTo(Interval.ZERO) < 0
+                    : !(((Number) value).doubleValue() >= 0);
         }
-
 
         /** Returns the first row at or after the bound. */
         int start(WindowPartition partition, int row) {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.window;
 
-import org.tarndb.planner.vector.ObjectVector;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +12,7 @@ import org.tarndb.planner.exec.sort.RowSorter;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -53,7 +53,7 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
     }
 
     @Override
-    public Operator open(ExecutionContext context) {
+    public Operator createOperator(ExecutionContext context) {
         return new WindowOperator(this, context);
     }
 
@@ -70,7 +70,6 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
         private final ColumnVector[] results;
 
         private int emitted;
-        
 
         WindowOperator(Window plan, ExecutionContext context) {
             this.plan = plan;
@@ -150,7 +149,8 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
             if (call.aggregate() == null) {
                 WindowEvaluator evaluator = new WindowEvaluator(call, partition, frames);
                 for (int row = 0; row < partition.size(); row++) {
-                    pollCancellation(row); evaluator.evaluate(row, destination, partition.sortedIndex(row));
+                    pollCancellation(row);
+                    evaluator.evaluate(row, destination, partition.sortedIndex(row));
                 }
                 return;
             }
@@ -158,24 +158,33 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
                     new FrameAggregate(call.aggregate(), plan.input().outputTypes(), partition, frames, context);
             try {
                 for (int row = 0; row < partition.size(); row++) {
-                    pollCancellation(row); aggregate.evaluate(row, destination, partition.sortedIndex(row)); reserveResult(call.type(), destination, partition.sortedIndex(row));
+                    pollCancellation(row);
+                    aggregate.evaluate(row, destination, partition.sortedIndex(row));
+                    reserveResult(call.type(), destination, partition.sortedIndex(row));
                 }
             } finally {
                 aggregate.release();
             }
         }
 
-        private void pollCancellation(int row) { if (row % Batch.CAPACITY == 0) { context.cancellation().throwIfCancelled(); } }
+        private void pollCancellation(int row) {
+            if (row % Batch.CAPACITY == 0) {
+                context.cancellation().throwIfCancelled();
+            }
+        }
 
-/** Accounts for an aggregate result, such as a running array, unless the previous row shares it. */
-private void reserveResult(SqlType type, ColumnVector vector, int position) { Object value = vector instanceof ObjectVector ? vector.get(position) : null;
-if (value != null && (position == 0 || value != vector.get(position - 1))) { rows.reserve(type.heapBytes(value)); } }
+        /** Accounts for an aggregate result, such as a running array, unless the previous row shares it. */
+        private void reserveResult(SqlType type, ColumnVector vector, int position) {
+            Object value = vector instanceof ObjectVector ? vector.get(position) : null;
+            if (value != null && (position == 0 || value != vector.get(position - 1))) {
+                rows.reserve(type.heapBytes(value));
+            }
+        }
 
-@Override
+        @Override
         public void close() {
             input.close();
             rows.close();
-            
         }
     }
 }

@@ -1,14 +1,9 @@
 package org.tarndb.planner.optimizer.predicate;
 
-import org.tarndb.planner.function.Intrinsic;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.operator.InListOperator;
+import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
@@ -16,7 +11,8 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -39,42 +35,39 @@ public final class ImplicationProver {
 
     private static final int MAX_CASES = 16;
 
-    private final CorrelationScope scope;
     private final TableTerms terms;
 
     /** Creates a prover for conditions on the table described by {@code terms}. */
-    public ImplicationProver(CorrelationScope scope, TableTerms terms) {
-        this.scope = scope;
+    public ImplicationProver(TableTerms terms) {
         this.terms = terms;
     }
 
-    /** A premise in its Calcite, normalized and sargable forms. */
-    private record Fact(RexNode rex, Expr expr, @Nullable Sargable sargable) {}
+    /** A premise in its normalized and sargable forms. */
+    private record Fact(Expr expr, @Nullable Sargable sargable) {}
 
     /** Returns whether every conclusion is provably TRUE whenever all conditions are TRUE. */
-    public boolean implies(List<RexNode> conditions, List<RexNode> conclusions) {
+    public boolean implies(List<Expr> conditions, List<Expr> conclusions) {
         List<Fact> facts = facts(conditions);
         return conclusions.stream().allMatch(conclusion -> follows(facts, conclusion, MAX_SPLITS));
     }
 
-    private List<Fact> facts(List<RexNode> conditions) {
+    private List<Fact> facts(List<Expr> conditions) {
         List<Fact> facts = new ArrayList<>();
-        for (RexNode condition : conditions) {
-            for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
-                facts.add(
-                        new Fact(conjunct, TableTerms.normalize(conjunct, scope), Sargable.of(conjunct, scope, terms)));
+        for (Expr condition : conditions) {
+            for (Expr conjunct : Exprs.conjuncts(condition)) {
+                facts.add(new Fact(NormalForm.of(conjunct), Sargable.of(conjunct, terms)));
             }
         }
         return facts;
     }
 
-    private boolean follows(List<Fact> facts, RexNode conclusion, int splits) {
-        Expr expr = TableTerms.normalize(conclusion, scope);
+    private boolean follows(List<Fact> facts, Expr conclusion, int splits) {
+        Expr expr = NormalForm.of(conclusion);
         if (Literal.TRUE.equals(expr) || facts.stream().anyMatch(fact -> fact.expr.equals(expr))) {
             return true;
         }
-        if (conclusion.getKind() == SqlKind.AND) {
-            return operands(conclusion).stream().allMatch(operand -> follows(facts, operand, splits));
+        if (is(conclusion, Logical.Kind.AND)) {
+            return Exprs.children(conclusion).stream().allMatch(operand -> follows(facts, operand, splits));
         }
         if (expr instanceof Call call
                 && call.function() == Intrinsic.IS_NOT_NULL
@@ -86,25 +79,25 @@ public final class ImplicationProver {
         if (followsFromRanges(facts, conclusion)) {
             return true;
         }
-        if (conclusion.getKind() == SqlKind.OR
-                && operands(conclusion).stream().anyMatch(operand -> follows(facts, operand, splits))) {
+        if (is(conclusion, Logical.Kind.OR)
+                && Exprs.children(conclusion).stream().anyMatch(operand -> follows(facts, operand, splits))) {
             return true;
         }
         return splits > 0 && followsInEachCase(facts, conclusion, splits - 1);
     }
 
-    private static List<RexNode> operands(RexNode node) {
-        return ((RexCall) node).getOperands();
+    private static boolean is(Expr expr, Logical.Kind kind) {
+        return expr instanceof Logical logical && logical.kind() == kind;
     }
 
-    private boolean followsInEachCase(List<Fact> facts, RexNode conclusion, int splits) {
+    private boolean followsInEachCase(List<Fact> facts, Expr conclusion, int splits) {
         for (Fact fact : facts) {
-            if (fact.rex.getKind() != SqlKind.OR || operands(fact.rex).size() > MAX_CASES) {
+            if (!is(fact.expr, Logical.Kind.OR) || Exprs.children(fact.expr).size() > MAX_CASES) {
                 continue;
             }
             List<Fact> others = new ArrayList<>(facts);
             others.remove(fact);
-            boolean proven = operands(fact.rex).stream().allMatch(disjunct -> {
+            boolean proven = Exprs.children(fact.expr).stream().allMatch(disjunct -> {
                 List<Fact> inThisCase = new ArrayList<>(others);
                 inThisCase.addAll(facts(List.of(disjunct)));
                 return follows(inThisCase, conclusion, splits);
@@ -126,7 +119,8 @@ public final class ImplicationProver {
                     ? logical.operands().stream().anyMatch(child -> rejectsNull(child, operand))
                     : logical.operands().stream().allMatch(child -> rejectsNull(child, operand));
         }
-        if (expr instanceof Call call && call.function() instanceof Intrinsic operator) { return switch (operator) {
+        if (expr instanceof Call call && call.function() instanceof Intrinsic operator) {
+            return switch (operator) {
                 case IS_TRUE, IS_FALSE, IS_NOT_NULL -> isStrict(call.arguments().get(0), operand);
                 default -> isStrict(call, operand);
             };
@@ -142,15 +136,14 @@ public final class ImplicationProver {
         if (expr instanceof InSet in) {
             return isStrict(in.operand(), operand);
         }
-        boolean strict = expr instanceof Call call
-                ? call.function().nullPolicy().isStrict()
-                : expr instanceof CastExpr;
+        boolean strict =
+                expr instanceof Call call ? call.function().nullPolicy().isStrict() : expr instanceof CastExpr;
         return strict && Exprs.children(expr).stream().anyMatch(child -> isStrict(child, operand));
     }
 
     /** Returns whether the facts restrict the conclusion's term to values that satisfy the conclusion. */
-    private boolean followsFromRanges(List<Fact> facts, RexNode conclusion) {
-        Sargable sargable = Sargable.of(conclusion, scope, terms);
+    private boolean followsFromRanges(List<Fact> facts, Expr conclusion) {
+        Sargable sargable = Sargable.of(conclusion, terms);
         Sargable excluded = sargable == null ? excludedValues(conclusion) : null;
         int term = sargable != null ? sargable.term() : excluded != null ? excluded.term() : TableTerms.NONE;
         if (term == TableTerms.NONE) {
@@ -175,7 +168,7 @@ public final class ImplicationProver {
         if (fact.sargable != null) {
             return fact.sargable.term() == term ? KeyDomain.supersetOf(fact.sargable, type) : null;
         }
-        Sargable excluded = excludedValues(fact.rex);
+        Sargable excluded = excludedValues(fact.expr);
         return excluded != null && excluded.term() == term ? KeyDomain.allExcept(excluded, type) : null;
     }
 
@@ -183,20 +176,19 @@ public final class ImplicationProver {
      * Returns the values excluded by {@code x <> c} or {@code x NOT IN (c, d)}. Returns null unless the condition has
      * one of these forms with only non-NULL literals.
      */
-    private @Nullable Sargable excludedValues(RexNode condition) {
-        SargableMatcher matcher = new SargableMatcher(scope, terms);
+    private @Nullable Sargable excludedValues(Expr condition) {
+        SargableMatcher matcher = new SargableMatcher(terms);
         Sargable excluded = null;
-        if (condition.getKind() == SqlKind.NOT_EQUALS) {
-            excluded = matcher.matchComparison(SqlKind.EQUALS, (RexCall) condition);
-        } else if (condition.getKind() == SqlKind.NOT && operands(condition).get(0) instanceof RexCall inner) {
-            boolean isComparison = inner.getKind() == SqlKind.EQUALS || inner.getOperator() instanceof InListOperator;
-            excluded = isComparison ? matcher.match(inner) : null;
+        if (condition instanceof Call call && call.function() == Intrinsic.NOT_EQUAL) {
+            excluded = matcher.matchComparison(Intrinsic.EQUAL, call);
+        } else if (Exprs.not(condition) instanceof InSet in) {
+            excluded = matcher.match(in);
         }
         boolean onlyLiterals = excluded != null
                 && excluded.exact()
                 && excluded.intervals().isEmpty()
                 && excluded.points().stream()
-                        .allMatch(point -> !point.matchesNull()
+                        .allMatch(point -> point.match() == KeyBounds.Match.EQUAL
                                 && point.value() instanceof Literal literal
                                 && literal.value() != null);
         return onlyLiterals ? excluded : null;

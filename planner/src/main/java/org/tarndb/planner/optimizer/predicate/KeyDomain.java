@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyRanges;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
@@ -45,8 +46,12 @@ final class KeyDomain {
         boolean mayBeNull = false;
         List<Interval> intervals = new ArrayList<>();
         for (Point point : sargable.points()) {
-            mayBeNull |= point.matchesNull();
-            Expr value = point.value() instanceof Literal literal && literal.value() != null ? literal : null;
+            mayBeNull |= point.match() == KeyBounds.Match.NOT_DISTINCT;
+            Expr value = point.value() instanceof Literal literal
+                            && literal.value() != null
+                            && point.match() != KeyBounds.Match.ANY_ELEMENT
+                    ? literal
+                    : null;
             intervals.add(new Interval(value, true, value, true));
         }
         for (Interval interval : sargable.intervals()) {

@@ -2,9 +2,10 @@ package org.tarndb.planner.optimizer.predicate;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.rex.RexNode;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.exec.scan.KeyBounds.Match;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
@@ -18,8 +19,10 @@ import org.tarndb.planner.expr.Literal;
  * @param exact true if this is equivalent to the original condition; false if it may select additional rows
  */
 public record Sargable(int term, List<Point> points, List<Interval> intervals, boolean exact) {
-    /** An allowed value. If {@code matchesNull} is true, a NULL value selects NULL keys. */
-    public record Point(Expr value, boolean matchesNull) {}
+    private static final int ESTIMATED_ARRAY_LENGTH = 10;
+
+    /** An allowed value, or an array of allowed values. */
+    public record Point(Expr value, Match match) {}
 
     /** An interval of non-NULL values. A null end is unbounded. */
     public record Interval(
@@ -34,7 +37,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
     }
 
     public boolean isPoint() {
-        return intervals.isEmpty() && points.size() == 1;
+        return intervals.isEmpty() && estimatedPoints() == 1;
     }
 
     /** Returns whether all values and interval ends are literals. */
@@ -54,7 +57,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         for (Sargable bound : bounds) {
             if (bound.intervals().isEmpty()) {
                 points.add(bound.points().stream()
-                        .map(point -> new KeyBounds.Point(ExprCompiler.compile(point.value()), point.matchesNull()))
+                        .map(point -> new KeyBounds.Point(ExprCompiler.compile(point.value()), point.match()))
                         .toList());
             }
             for (Interval interval : bound.intervals()) {
@@ -66,8 +69,8 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
     }
 
     /** Analyzes a condition. Returns null if it cannot be used to search a key. */
-    public static @Nullable Sargable of(RexNode condition, CorrelationScope scope, TableTerms terms) {
-        return new SargableMatcher(scope, terms).match(condition);
+    public static @Nullable Sargable of(Expr condition, TableTerms terms) {
+        return new SargableMatcher(terms).match(condition);
     }
 
     /** Combines a lower and an upper bound on the same term into one interval. Returns null in all other cases. */
@@ -86,5 +89,41 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         Interval high = a.upper != null ? a : b;
         Interval merged = new Interval(low.lower, low.lowerInclusive, high.upper, high.upperInclusive);
         return new Sargable(term, List.of(), List.of(merged), exact && other.exact);
+    }
+
+    /** Returns the number of allowed values, assuming a typical length for arrays. */
+    public int estimatedPoints() {
+        return points.stream()
+                .mapToInt(point -> point.match == Match.ANY_ELEMENT ? ESTIMATED_ARRAY_LENGTH : 1)
+                .sum();
+    }
+
+    /** Returns the opposite comparison if this is a single interval with one end, otherwise null. */
+    @Nullable
+    Sargable complement() {
+        Interval only = intervals.size() == 1 ? intervals.get(0) : null;
+        if (only == null || (only.lower == null) == (only.upper == null)) {
+            return null;
+        }
+        return new Sargable(
+                term,
+                List.of(),
+                List.of(new Interval(
+                        only.upper,
+                        only.upper != null && !only.upperInclusive,
+                        only.lower,
+                        only.lower != null && !only.lowerInclusive)),
+                exact);
+    }
+
+    /** Returns {@code term = x} if this is {@code term > x} or {@code term < x}, otherwise null. */
+    @Nullable
+    Sargable excludedEnd() {
+        if (complement() == null || intervals.get(0).lowerInclusive || intervals.get(0).upperInclusive) {
+            return null;
+        }
+        Interval only = intervals.get(0);
+        Expr end = Objects.requireNonNull(only.lower != null ? only.lower : only.upper);
+        return new Sargable(term, List.of(new Point(end, Match.EQUAL)), List.of(), true);
     }
 }

@@ -2,18 +2,19 @@ package org.tarndb.planner.optimizer.predicate;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.operator.InListOperator;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.exec.scan.KeyBounds.Match;
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
 import org.tarndb.storage.type.Casts;
@@ -24,66 +25,65 @@ import org.tarndb.storage.type.TypeKind;
  * A matcher that converts conditions to {@link Sargable} form. Its methods return null if a condition does not match.
  */
 final class SargableMatcher {
-    private final CorrelationScope scope;
     private final TableTerms terms;
 
-    SargableMatcher(CorrelationScope scope, TableTerms terms) {
-        this.scope = scope;
+    SargableMatcher(TableTerms terms) {
         this.terms = terms;
     }
 
     /** The term that a condition restricts, and its type. */
     private record Target(int term, SqlType type) {}
 
-    private @Nullable Target target(RexNode node) {
+    private @Nullable Target target(Expr node) {
         int term = terms.term(node);
         return term == TableTerms.NONE ? null : new Target(term, terms.type(term));
     }
 
     @Nullable
-    Sargable match(RexNode condition) {
-        if (condition instanceof RexInputRef) {
-            return booleanTerm(condition, Literal.TRUE);
+    Sargable match(Expr condition) {
+        Sargable sargable = null;
+        if (condition instanceof Call call) {
+            sargable = call.function() instanceof Intrinsic operator ? ofOperator(operator, call) : prefix(call);
+        } else if (condition instanceof InSet in) {
+            sargable = inList(in);
+        } else if (condition instanceof AnyElement any && any.isEquality()) {
+            sargable = anyElement(any);
+        } else if (condition instanceof Logical or && or.kind() == Logical.Kind.OR) {
+            sargable = anyOf(or);
         }
-        if (!(condition instanceof RexCall call)) {
-            return null;
-        }
-        Sargable sargable = ofCall(call);
         return sargable != null ? sargable : booleanTerm(condition, Literal.TRUE);
     }
 
-    private @Nullable Sargable ofCall(RexCall call) {
-        return switch (call.getKind()) {
-            case EQUALS, IS_NOT_DISTINCT_FROM, LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL ->
-                matchComparison(call.getKind(), call);
-            case NOT, IS_FALSE -> booleanTerm(call.getOperands().get(0), Literal.FALSE);
-            case IS_TRUE -> booleanTerm(call.getOperands().get(0), Literal.TRUE);
+    private @Nullable Sargable ofOperator(Intrinsic operator, Call call) {
+        return switch (operator) {
+            case EQUAL, IS_NOT_DISTINCT_FROM, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL ->
+                matchComparison(operator, call);
+            case NOT, IS_FALSE -> booleanTerm(call.arguments().get(0), Literal.FALSE);
+            case IS_TRUE -> booleanTerm(call.arguments().get(0), Literal.TRUE);
             case IS_NULL -> isNull(call);
             case IS_NOT_NULL -> isNotNull(call);
-            case OR -> anyOf(call);
-            case LIKE -> prefix(call);
-            default -> call.getOperator() instanceof InListOperator ? inList(call) : null;
+            default -> null;
         };
     }
 
-    private static Sargable point(Target target, Expr value, boolean matchesNull) {
-        return new Sargable(target.term, List.of(new Point(value, matchesNull)), List.of(), true);
+    private static Sargable point(Target target, Expr value, Match match) {
+        return new Sargable(target.term, List.of(new Point(value, match)), List.of(), true);
     }
 
-    private @Nullable Sargable booleanTerm(RexNode operand, Expr value) {
+    private @Nullable Sargable booleanTerm(Expr operand, Expr value) {
         Target booleanTerm = target(operand);
         return booleanTerm != null && booleanTerm.type.kind() == TypeKind.BOOLEAN
-                ? point(booleanTerm, value, false)
+                ? point(booleanTerm, value, Match.EQUAL)
                 : null;
     }
 
-    private @Nullable Sargable isNull(RexCall call) {
-        Target target = target(call.getOperands().get(0));
-        return target == null ? null : point(target, Literal.ofNull(target.type), true);
+    private @Nullable Sargable isNull(Call call) {
+        Target target = target(call.arguments().get(0));
+        return target == null ? null : point(target, Literal.ofNull(target.type), Match.NOT_DISTINCT);
     }
 
-    private @Nullable Sargable isNotNull(RexCall call) {
-        Target target = target(call.getOperands().get(0));
+    private @Nullable Sargable isNotNull(Call call) {
+        Target target = target(call.arguments().get(0));
         return target == null ? null : interval(target, new Interval(null, false, null, false));
     }
 
@@ -93,68 +93,85 @@ final class SargableMatcher {
 
     /** Matches a binary comparison as if its operator were {@code kind}. */
     @Nullable
-    Sargable matchComparison(SqlKind kind, RexCall call) {
-        RexNode left = call.getOperands().get(0);
-        RexNode right = call.getOperands().get(1);
+    Sargable matchComparison(Intrinsic kind, Call call) {
+        Expr left = call.arguments().get(0);
+        Expr right = call.arguments().get(1);
         Target target = target(left);
         if (target != null) {
             return comparison(kind, target, right);
         }
         target = target(right);
-        return target == null ? null : comparison(kind.reverse(), target, left);
+        return target == null ? null : comparison(reverse(kind), target, left);
     }
 
-    private @Nullable Sargable comparison(SqlKind kind, Target target, RexNode value) {
+    private static Intrinsic reverse(Intrinsic comparison) {
+        return switch (comparison) {
+            case LESS -> Intrinsic.GREATER;
+            case LESS_OR_EQUAL -> Intrinsic.GREATER_OR_EQUAL;
+            case GREATER -> Intrinsic.LESS;
+            case GREATER_OR_EQUAL -> Intrinsic.LESS_OR_EQUAL;
+            default -> comparison;
+        };
+    }
+
+    private @Nullable Sargable comparison(Intrinsic kind, Target target, Expr value) {
         Expr bound = bound(target, value);
         if (bound == null) {
             return null;
         }
         return switch (kind) {
-            case EQUALS -> point(target, bound, false);
-            case IS_NOT_DISTINCT_FROM -> point(target, bound, true);
-            case LESS_THAN -> interval(target, new Interval(null, false, bound, false));
-            case LESS_THAN_OR_EQUAL -> interval(target, new Interval(null, false, bound, true));
-            case GREATER_THAN -> interval(target, new Interval(bound, false, null, false));
-            case GREATER_THAN_OR_EQUAL -> interval(target, new Interval(bound, true, null, false));
+            case EQUAL -> point(target, bound, Match.EQUAL);
+            case IS_NOT_DISTINCT_FROM -> point(target, bound, Match.NOT_DISTINCT);
+            case LESS -> interval(target, new Interval(null, false, bound, false));
+            case LESS_OR_EQUAL -> interval(target, new Interval(null, false, bound, true));
+            case GREATER -> interval(target, new Interval(bound, false, null, false));
+            case GREATER_OR_EQUAL -> interval(target, new Interval(bound, true, null, false));
             default -> null;
         };
     }
 
     /** Converts a value to a key bound. Returns null if it varies by row or has an incompatible type. */
-    private @Nullable Expr bound(Target target, RexNode value) {
-        if (RexFields.usesInput(value) || !RexUtil.isDeterministic(value)) {
-            return null;
-        }
-        Expr bound = new RexToExpr(scope).convert(value);
-        if (bound instanceof CastExpr) {
-            bound = NormalForm.of(bound);
-        }
-        return KeyBounds.isSearchable(target.type, bound.type()) ? bound : null;
+    private static @Nullable Expr bound(Target target, Expr value) {
+        return isConstant(value) && KeyBounds.isSearchable(target.type, value.type()) ? value : null;
     }
 
-    private @Nullable Sargable inList(RexCall call) {
-        Target target = target(call.getOperands().get(0));
+    private static boolean isConstant(Expr value) {
+        return !Exprs.usesColumns(value) && !Exprs.isVolatile(value);
+    }
+
+    private @Nullable Sargable anyElement(AnyElement any) {
+        Target target = target(any.operand());
+        return target != null
+                        && isConstant(any.array())
+                        && KeyBounds.isSearchable(
+                                target.type, any.array().type().element())
+                ? point(target, any.array(), Match.ANY_ELEMENT)
+                : null;
+    }
+
+    private @Nullable Sargable inList(InSet in) {
+        Target target = target(in.operand());
         if (target == null) {
             return null;
         }
         List<Point> points = new ArrayList<>();
-        for (RexNode item : call.getOperands().subList(1, call.getOperands().size())) {
+        for (Expr item : in.items()) {
             Expr bound = bound(target, item);
             if (bound == null) {
                 return null;
             }
-            points.add(new Point(bound, false));
+            points.add(new Point(bound, Match.EQUAL));
         }
         return new Sargable(target.term, points, List.of(), true);
     }
 
     /** Matches an OR of conditions on one term. If points and intervals are mixed, the points become intervals. */
-    private @Nullable Sargable anyOf(RexCall call) {
+    private @Nullable Sargable anyOf(Logical or) {
         List<Point> points = new ArrayList<>();
         List<Interval> intervals = new ArrayList<>();
         boolean exact = true;
         int term = TableTerms.NONE;
-        for (RexNode operand : call.getOperands()) {
+        for (Expr operand : or.operands()) {
             Sargable part = ofConjunction(operand);
             if (part == null || (term != TableTerms.NONE && part.term() != term)) {
                 return null;
@@ -165,7 +182,7 @@ final class SargableMatcher {
             exact &= part.exact();
         }
         if (!points.isEmpty() && !intervals.isEmpty()) {
-            if (points.stream().anyMatch(Point::matchesNull)) {
+            if (points.stream().anyMatch(point -> point.match() != Match.EQUAL)) {
                 return null;
             }
             points.forEach(point -> intervals.add(new Interval(point.value(), true, point.value(), true)));
@@ -175,12 +192,10 @@ final class SargableMatcher {
     }
 
     /** Matches an AND of conditions on one term. */
-    private @Nullable Sargable ofConjunction(RexNode node) {
-        if (node.getKind() != SqlKind.AND) {
-            return match(node);
-        }
+    private @Nullable Sargable ofConjunction(Expr node) {
+
         Sargable result = null;
-        for (RexNode operand : ((RexCall) node).getOperands()) {
+        for (Expr operand : Exprs.conjuncts(node)) {
             Sargable part = match(operand);
             if (part == null || (result != null && part.term() != result.term())) {
                 return null;
@@ -194,23 +209,23 @@ final class SargableMatcher {
     }
 
     /** Matches {@code LIKE 'abc%'} as the range of strings with that prefix. The pattern must still be checked. */
-    private @Nullable Sargable prefix(RexCall call) {
-        if (call.getOperands().size() != 2 || !call.getOperator().getName().equals("LIKE")) {
+    private @Nullable Sargable prefix(Call call) {
+        if (!call.function().sqlName().equals("~~")) {
             return null;
         }
-        Target target = target(call.getOperands().get(0));
+        Expr operand = call.arguments().get(0);
+        Target target = target(
+                operand instanceof CastExpr cast
+                                && Casts.isIdentity(cast.operand().type(), cast.type())
+                        ? cast.operand()
+                        : operand);
         if (target == null
-                || !Casts.isIdentity(target.type, SqlType.TEXT)
-                || RexFields.usesInput(call.getOperands().get(1))
-                || !(new RexToExpr(scope).convert(call.getOperands().get(1)) instanceof Literal pattern)
+                || !KeyBounds.isSearchable(target.type, SqlType.TEXT)
+                || !(call.arguments().get(1) instanceof Literal pattern)
                 || !(pattern.value() instanceof String text)) {
             return null;
         }
-        int end = 0;
-        while (end < text.length() && text.charAt(end) != '%' && text.charAt(end) != '_') {
-            end++;
-        }
-        String prefix = text.substring(0, end);
+        String prefix = LikePattern.prefix(text);
         String next = successor(prefix);
         if (next == null) {
             return null;

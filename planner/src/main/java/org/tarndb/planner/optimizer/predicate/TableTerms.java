@@ -3,12 +3,12 @@ package org.tarndb.planner.optimizer.predicate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -26,22 +26,14 @@ public final class TableTerms {
     /** The number returned for an expression that is not a term. */
     public static final int NONE = -1;
 
-    /** The number of hidden fields (the encoded key and row) that follow the columns of a DML target. */
+    /** The number of hidden fields (the encoded key and row) that follow the columns of a table. */
     private static final int HIDDEN_FIELDS = 2;
-
-    /**
-     * The expressions of an index, over the fields of its table.
-     *
-     * @param parts the expression of each key part, or null for a plain column
-     * @param predicate the conjuncts of the WHERE clause; empty unless the index is partial
-     */
-    public record IndexConditions(List<@Nullable RexNode> parts, List<RexNode> predicate) {}
 
     private final List<SqlType> columns;
     private final Map<Expr, Integer> termsByExpression = new HashMap<>();
     private final Map<Integer, SqlType> types = new HashMap<>();
     private final Map<Long, int[]> termsByIndex = new HashMap<>();
-    private final Map<Long, List<RexNode>> predicates = new HashMap<>();
+    private final Map<Long, List<Expr>> predicates = new HashMap<>();
 
     private TableTerms(List<SqlType> columns) {
         this.columns = List.copyOf(columns);
@@ -54,34 +46,35 @@ public final class TableTerms {
 
     /** Returns the terms of a table, ignoring expression indexes and partial indexes. */
     public static TableTerms ofColumns(TableDef table) {
-        return of(table, Map.of());
+        return new TableTerms(table.columns().stream().map(ColumnDef::type).toList());
     }
 
-    /** Returns the terms of a table. {@code indexes} describes its expression and partial indexes by index ID. */
-    public static TableTerms of(TableDef table, Map<Long, IndexConditions> indexes) {
-        TableTerms result =
-                new TableTerms(table.columns().stream().map(ColumnDef::type).toList());
+    /** Returns the terms of a table. {@code binder} binds the SQL text of index expressions and predicates. */
+    public static TableTerms of(TableDef table, Function<String, Expr> binder) {
+        TableTerms result = ofColumns(table);
         for (IndexDef index : table.indexes()) {
-            IndexConditions conditions = indexes.get(index.id());
-            if (conditions != null) {
-                result.add(table, index, conditions);
+            if (index.isPublic() && index.shape().isComputed()) {
+                result.add(table, index, binder);
             }
         }
         return result;
     }
 
-    private void add(TableDef table, IndexDef index, IndexConditions conditions) {
+    private void add(TableDef table, IndexDef index, Function<String, Expr> binder) {
         int[] partTerms = new int[index.columns().size()];
         for (int part = 0; part < partTerms.length; part++) {
-            RexNode expression = conditions.parts().get(part);
+            String expression = index.columns().get(part).expression();
             partTerms[part] = expression == null
                     ? index.columns().get(part).ordinal()
-                    : register(expression, table.indexCodec(index).part(part).type());
+                    : register(
+                            binder.apply(expression),
+                            table.indexCodec(index).part(part).type());
         }
         termsByIndex.put(index.id(), partTerms);
-        if (conditions.predicate().stream()
-                .noneMatch(conjunct -> Exprs.dependsOnSession(normalize(conjunct, CorrelationScope.root())))) {
-            predicates.put(index.id(), List.copyOf(conditions.predicate()));
+        String sql = index.shape().predicate();
+        Expr predicate = sql == null ? Literal.TRUE : binder.apply(sql);
+        if (!Exprs.dependsOnSession(predicate)) {
+            predicates.put(index.id(), Exprs.conjuncts(predicate));
         }
     }
 
@@ -89,8 +82,8 @@ public final class TableTerms {
      * Assigns a number to an indexed expression. Returns {@link #NONE} if a query could compute a different value than
      * the index stores, because of the session time zone or a type conversion.
      */
-    private int register(RexNode expression, SqlType keyType) {
-        Expr expr = normalize(expression, CorrelationScope.root());
+    private int register(Expr expression, SqlType keyType) {
+        Expr expr = NormalForm.of(expression);
         if (Exprs.dependsOnSession(expr) || !isStoredUnchanged(expr.type(), keyType)) {
             return NONE;
         }
@@ -114,14 +107,14 @@ public final class TableTerms {
     }
 
     /** Returns the term number of an expression, or {@link #NONE} if it is neither a column nor indexed. */
-    public int term(RexNode node) {
-        if (node instanceof RexInputRef column) {
-            return column.getIndex();
+    public int term(Expr node) {
+        if (node instanceof ColumnRef column) {
+            return column.index();
         }
-        if (termsByExpression.isEmpty() || !(node instanceof RexCall) || !RexFields.usesOnlyInput(node)) {
+        if (termsByExpression.isEmpty() || !Exprs.usesColumns(node)) {
             return NONE;
         }
-        return termsByExpression.getOrDefault(normalize(node, CorrelationScope.root()), NONE);
+        return termsByExpression.getOrDefault(NormalForm.of(node), NONE);
     }
 
     /** Returns the term number of an index key part. */
@@ -141,23 +134,16 @@ public final class TableTerms {
      * Returns the conjuncts of a partial index predicate. Returns an empty list if the index is not partial, and null
      * if the predicate is unavailable or depends on the session.
      */
-    public @Nullable List<RexNode> predicate(IndexDef index) {
-        List<RexNode> existing = predicates.get(index.id());
+    public @Nullable List<Expr> predicate(IndexDef index) {
+        List<Expr> existing = predicates.get(index.id());
         return existing == null && index.shape().predicate() == null ? List.of() : existing;
     }
 
     /** Returns whether a condition equals the entire predicate of a partial index. */
-    public boolean isPredicate(IndexDef index, RexNode condition) {
-        List<RexNode> predicate = predicate(index);
+    public boolean isPredicate(IndexDef index, Expr condition) {
+        List<Expr> predicate = predicate(index);
         return predicate != null
                 && predicate.size() == 1
-                && RexFields.usesOnlyInput(condition)
-                && normalize(predicate.get(0), CorrelationScope.root())
-                        .equals(normalize(condition, CorrelationScope.root()));
-    }
-
-    /** Converts a Calcite expression to normal form. */
-    static Expr normalize(RexNode node, CorrelationScope scope) {
-        return NormalForm.of(new RexToExpr(scope).convert(node));
+                && NormalForm.of(predicate.get(0)).equals(NormalForm.of(condition));
     }
 }

@@ -1,4 +1,4 @@
-/** Analysis of Calcite expressions: conversion to Tarn expressions, extraction of key bounds, and index matching. */
+/** Access path analysis: extraction of key bounds and index matching. Nothing here uses Calcite. */
 @NullMarked
 package org.tarndb.planner.optimizer.predicate;
 

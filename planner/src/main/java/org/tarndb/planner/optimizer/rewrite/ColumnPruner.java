@@ -1,69 +1,58 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
-import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
-import org.apache.calcite.util.mapping.Mapping;
-import org.apache.calcite.util.mapping.MappingType;
-import org.apache.calcite.util.mapping.Mappings;
-import org.tarndb.planner.optimizer.predicate.RexFields;
+import org.tarndb.planner.calcite.operator.Rexes;
 
 /**
  * A rewrite that removes unused columns. Calcite's RelFieldTrimmer is not used because it miscounts the columns of semi
- * joins. A correlated join keeps all of its left columns, because its variable refers to them by index.
+ * joins and drops volatile expressions.
  */
 public final class ColumnPruner {
     private ColumnPruner() {}
 
-    /** A pruned relation and the new index of each original field, or -1 if the field was removed. */
-    private record PruneResult(RelNode rel, int[] mapping) {
-        int newIndex(int field) {
-            return mapping[field];
+    /** A pruned relation and the original fields that it still has, in their original order. */
+    private record Pruned(RelNode rel, ImmutableBitSet kept) {
+        RexNode remap(RexNode node) {
+            return Rels.remapFields(node, kept::indexOf);
         }
     }
 
     /** Prunes the inputs of a relation, leaving its own output columns unchanged. */
     public static RelNode prune(RelNode root) {
-        return restoreOrder(root, prune(root, allFields(root)));
+        return prune(root, ImmutableBitSet.range(Rels.width(root))).rel;
     }
 
-    private static ImmutableBitSet allFields(RelNode rel) {
-        return ImmutableBitSet.range(rel.getRowType().getFieldCount());
-    }
-
-    /** Restores the original column order if pruning changed it. */
-    private static RelNode restoreOrder(RelNode original, PruneResult pruned) {
-        List<RexNode> fields = new ArrayList<>();
-        boolean same = pruned.rel.getRowType().getFieldCount() == pruned.mapping.length;
-        for (int i = 0; i < pruned.mapping.length; i++) {
-            same &= pruned.newIndex(i) == i;
-            fields.add(original.getCluster().getRexBuilder().makeInputRef(pruned.rel, pruned.newIndex(i)));
-        }
-        return same ? pruned.rel : Rels.project(pruned.rel, fields, original);
-    }
-
-    private static PruneResult prune(RelNode rel, ImmutableBitSet used) {
+    private static Pruned prune(RelNode rel, ImmutableBitSet used) {
         if (rel instanceof Project project) {
             return project(project, used);
         }
         if (rel instanceof Filter filter) {
-            return filter(filter, used);
+            Pruned input = prune(filter.getInput(), used.union(Rexes.inputFields(List.of(filter.getCondition()))));
+            return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
         }
         if (rel instanceof Join join) {
-            return join(join, used);
+            return join(join, used.union(Rexes.inputFields(List.of(join.getCondition()))));
+        }
+        if (rel instanceof Correlate correlate) {
+            // The required columns come first, so they keep the indexes by which the right input reads them.
+            return join(correlate, used.union(correlate.getRequiredColumns()));
         }
         if (rel instanceof Aggregate aggregate) {
             return aggregate(aggregate, used);
@@ -71,124 +60,63 @@ public final class ColumnPruner {
         if (rel instanceof Sort sort) {
             return sort(sort, used);
         }
-        return rel instanceof TableScan ? scan(rel, used) : keepAllColumns(rel);
+        return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), IntStream.of(used.toArray())), used);
     }
 
-    private static PruneResult identity(RelNode rel) {
-        return new PruneResult(rel, allFields(rel).toArray());
+    private static Pruned project(Project project, ImmutableBitSet used) {
+        List<RexNode> all = project.getProjects();
+        List<Integer> fields = IntStream.range(0, all.size())
+                .filter(field -> used.get(field) || !RexUtil.isDeterministic(all.get(field)))
+                .boxed()
+                .toList();
+        List<RexNode> kept = fields.stream().map(all::get).toList();
+        Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
+        return new Pruned(Rels.project(input.rel, Rexes.toExpr(kept, input.kept::indexOf)), ImmutableBitSet.of(fields));
     }
 
-    /** Keeps all columns of a node and of its direct inputs, and prunes below them. */
-    private static PruneResult keepAllColumns(RelNode rel) {
-        List<RelNode> inputs = new ArrayList<>();
-        rel.getInputs().forEach(input -> inputs.add(prune(input)));
-        return identity(inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs));
-    }
-
-    private static int[] compactMapping(int count, ImmutableBitSet used) {
-        int[] newIndexes = new int[count];
-        Arrays.fill(newIndexes, -1);
-        int nextIndex = 0;
-        for (int field : used) {
-            newIndexes[field] = nextIndex++;
-        }
-        return newIndexes;
-    }
-
-    private static PruneResult scan(RelNode scan, ImmutableBitSet used) {
-        if (used.equals(allFields(scan))) {
-            return identity(scan);
-        }
-        List<RexNode> fields = new ArrayList<>();
-        used.forEach(field -> fields.add(scan.getCluster().getRexBuilder().makeInputRef(scan, field)));
-        RelNode projection = Rels.builder(scan.getCluster())
-                .push(scan)
-                .project(fields, List.of(), true)
-                .build();
-        return new PruneResult(projection, compactMapping(scan.getRowType().getFieldCount(), used));
-    }
-
-    private static PruneResult project(Project project, ImmutableBitSet used) {
-        List<RexNode> kept = new ArrayList<>();
-        used.forEach(field -> kept.add(project.getProjects().get(field)));
-        PruneResult input = prune(project.getInput(), RexFields.inputFields(kept));
-        List<RexNode> remapped = new ArrayList<>();
-        kept.forEach(expression -> remapped.add(Rels.remapFields(expression, input::newIndex)));
-        RelNode pruned = Rels.builder(project.getCluster())
-                .push(input.rel)
-                .project(remapped, List.of(), true)
-                .build();
-        return new PruneResult(pruned, compactMapping(project.getProjects().size(), used));
-    }
-
-    private static PruneResult filter(Filter filter, ImmutableBitSet used) {
-        ImmutableBitSet needed = used.union(RexFields.inputFields(List.of(filter.getCondition())));
-        PruneResult input = prune(filter.getInput(), needed);
-        RexNode condition = Rels.remapFields(filter.getCondition(), input::newIndex);
-        return new PruneResult(Rels.filter(input.rel, List.of(condition)), input.mapping);
-    }
-
-    private static PruneResult join(Join join, ImmutableBitSet used) {
-        int leftFields = join.getLeft().getRowType().getFieldCount();
-        int rightFields = join.getRight().getRowType().getFieldCount();
-        ImmutableBitSet needed = used.union(RexFields.inputFields(List.of(join.getCondition())));
-        PruneResult left = prune(join.getLeft(), needed.intersect(ImmutableBitSet.range(leftFields)));
-        PruneResult right = prune(
-                join.getRight(),
-                needed.except(ImmutableBitSet.range(leftFields)).shift(-leftFields));
-        int newLeftFields = left.rel.getRowType().getFieldCount();
-        int[] newIndexes = Arrays.copyOf(left.mapping, leftFields + rightFields);
-        for (int i = 0; i < rightFields; i++) {
-            newIndexes[leftFields + i] = right.newIndex(i) < 0 ? -1 : newLeftFields + right.newIndex(i);
-        }
-        RexNode condition = Rels.remapFields(join.getCondition(), field -> newIndexes[field]);
-        RelNode pruned = Rels.join(left.rel, right.rel, condition, join.getJoinType());
-        return new PruneResult(pruned, join.getJoinType().projectsRight() ? newIndexes : left.mapping);
+    private static Pruned join(BiRel rel, ImmutableBitSet needed) {
+        int leftWidth = Rels.width(rel.getLeft());
+        ImmutableBitSet leftFields = ImmutableBitSet.range(leftWidth);
+        Pruned left = prune(rel.getLeft(), needed.intersect(leftFields));
+        Pruned right = prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
+        ImmutableBitSet both = left.kept.union(right.kept.shift(leftWidth));
+        RelNode pruned = rel instanceof Join join
+                ? Rels.join(
+                        left.rel, right.rel, Rels.remapFields(join.getCondition(), both::indexOf), join.getJoinType())
+                : rel.copy(rel.getTraitSet(), List.of(left.rel, right.rel));
+        return new Pruned(pruned, both.intersect(ImmutableBitSet.range(Rels.width(rel))));
     }
 
     /** Removes unused aggregate calls. Grouping columns are always kept. */
-    private static PruneResult aggregate(Aggregate aggregate, ImmutableBitSet used) {
+    private static Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
-        ImmutableBitSet kept = used.union(ImmutableBitSet.range(groups));
-        List<AggregateCall> calls = new ArrayList<>();
-        ImmutableBitSet.Builder needed = ImmutableBitSet.builder().addAll(aggregate.getGroupSet());
-        for (int field : kept.except(ImmutableBitSet.range(groups))) {
-            AggregateCall call = aggregate.getAggCallList().get(field - groups);
-            calls.add(call);
-            needed.addAll(call.getArgList());
-            if (call.filterArg >= 0) {
-                needed.set(call.filterArg);
-            }
-            call.getCollation().getFieldCollations().forEach(key -> needed.set(key.getFieldIndex()));
-        }
-        int inputFields = aggregate.getInput().getRowType().getFieldCount();
-        ImmutableBitSet usedInputs = needed.build();
-        PruneResult input = prune(aggregate.getInput(), usedInputs);
-        Mapping mapping = Mappings.create(
-                MappingType.INVERSE_SURJECTION,
-                inputFields,
-                input.rel.getRowType().getFieldCount());
-        usedInputs.forEach(field -> mapping.set(field, input.newIndex(field)));
-        List<AggregateCall> remapped = new ArrayList<>();
-        calls.forEach(call -> remapped.add(call.transform(mapping)));
+        List<AggregateCall> calls = used.toList().stream()
+                .filter(field -> field >= groups)
+                .map(field -> aggregate.getAggCallList().get(field - groups))
+                .toList();
+        ImmutableBitSet.Builder needed = aggregate.getGroupSet().rebuild();
+        calls.forEach(call -> needed.addAll(call.getArgList()));
+        Pruned input = prune(aggregate.getInput(), needed.build());
+        UnaryOperator<List<Integer>> remap =
+                fields -> fields.stream().map(input.kept::indexOf).toList();
         RelNode pruned = aggregate.copy(
                 aggregate.getTraitSet(),
                 input.rel,
-                Mappings.apply(mapping, aggregate.getGroupSet()),
-                List.copyOf(Mappings.apply2(mapping, aggregate.getGroupSets())),
-                remapped);
-        return new PruneResult(pruned, compactMapping(aggregate.getRowType().getFieldCount(), kept));
+                ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList())),
+                null,
+                calls.stream()
+                        .map(call -> call.withArgList(remap.apply(call.getArgList())))
+                        .toList());
+        return new Pruned(pruned, used.union(ImmutableBitSet.range(groups)));
     }
 
-    private static PruneResult sort(Sort sort, ImmutableBitSet used) {
-        ImmutableBitSet.Builder needed = ImmutableBitSet.builder().addAll(used);
-        sort.getCollation().getFieldCollations().forEach(key -> needed.set(key.getFieldIndex()));
-        PruneResult input = prune(sort.getInput(), needed.build());
-        List<RelFieldCollation> keys = new ArrayList<>();
-        for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
-            keys.add(key.withFieldIndex(input.newIndex(key.getFieldIndex())));
-        }
-        return new PruneResult(
-                LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.mapping);
+    private static Pruned sort(Sort sort, ImmutableBitSet used) {
+        Pruned input = prune(
+                sort.getInput(),
+                used.union(ImmutableBitSet.of(sort.getCollation().getKeys())));
+        List<RelFieldCollation> keys = sort.getCollation().getFieldCollations().stream()
+                .map(key -> key.withFieldIndex(input.kept.indexOf(key.getFieldIndex())))
+                .toList();
+        return new Pruned(LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.kept);
     }
 }

@@ -2,30 +2,29 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexBuilder;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexCorrelVariable;
-import org.apache.calcite.rex.RexFieldAccess;
-import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.optimizer.predicate.RexFields;
+import org.tarndb.planner.calcite.operator.OpaqueAggregate;
+import org.tarndb.planner.calcite.operator.Rexes;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Intrinsic;
 
 /**
  * A rewrite of correlated joins to ordinary joins.
@@ -44,210 +43,150 @@ import org.tarndb.planner.optimizer.predicate.RexFields;
  */
 public final class Decorrelator {
     private final Correlate correlate;
-    private final CorrelationId variable;
-    private final RexBuilder rex;
+    private final int leftWidth;
 
     /** An uncorrelated relation and the correlated conditions removed from its filters. */
-    private record PullResult(RelNode rel, List<RexNode> conditions) {}
+    private record PullResult(RelNode rel, List<Expr> conditions) {
+        ImmutableBitSet conditionColumns() {
+            return Rexes.inputFields(Rexes.toRex(conditions));
+        }
+    }
 
     private Decorrelator(Correlate correlate) {
         this.correlate = correlate;
-        this.variable = correlate.getCorrelationId();
-        this.rex = correlate.getCluster().getRexBuilder();
+        this.leftWidth = Rels.width(correlate.getLeft());
     }
 
     /** Returns an equivalent uncorrelated join, or null if the rewrite does not apply. */
     public static @Nullable RelNode decorrelate(Correlate correlate) {
+        if (Rels.contains(
+                correlate.getRight(),
+                expr -> Exprs.isVolatile(expr)
+                        || (expr instanceof Subquery subquery && subquery.body().hasHiddenInputs()))) {
+            return null;
+        }
         Decorrelator decorrelator = new Decorrelator(correlate);
-        RelNode scalar = decorrelator.decorrelateAggregate();
-        return scalar != null ? scalar : decorrelator.decorrelateFilter();
+        return correlate.getJoinType().projectsRight() && Rels.hasOneRow(correlate.getRight())
+                ? decorrelator.joinAggregate(correlate.getRight())
+                : decorrelator.joinFiltered();
     }
 
-    private @Nullable RelNode decorrelateFilter() {
+    private @Nullable RelNode joinFiltered() {
         PullResult pulled = pull(correlate.getRight());
         if (pulled == null) {
             return null;
         }
-        RelNode left = correlate.getLeft();
-        RexNode condition = joinCondition(pulled.conditions, field -> field + fieldCount(left));
-        RelNode join = Rels.join(left, pulled.rel, condition, correlate.getJoinType());
-        return join.getRowType().getFieldCount() == correlate.getRowType().getFieldCount()
-                ? join
-                : Rels.firstFields(join, correlate);
+        Expr condition = overJoin(Logical.and(pulled.conditions), IntUnaryOperator.identity());
+        return Rels.firstColumns(
+                Rels.join(correlate.getLeft(), pulled.rel, condition, correlate.getJoinType()), Rels.width(correlate));
     }
 
-    private static int fieldCount(RelNode rel) {
-        return rel.getRowType().getFieldCount();
+    /** Rewrites a correlated expression to refer to the left columns followed by the right columns. */
+    private Expr overJoin(Expr expr, IntUnaryOperator rightColumns) {
+        if (isVariable(expr)) {
+            return new ColumnRef(((CorrelationRef) expr).index(), expr.type(), true);
+        }
+        return expr instanceof ColumnRef column
+                ? new ColumnRef(leftWidth + rightColumns.applyAsInt(column.index()), expr.type(), true)
+                : Exprs.mapChildren(expr, child -> overJoin(child, rightColumns));
     }
 
-    /** Rewrites correlated conditions to refer to the left fields followed by the right fields. */
-    private RexNode joinCondition(List<RexNode> conditions, IntUnaryOperator rightFields) {
-        List<RexNode> remapped = new ArrayList<>();
-        conditions.forEach(condition -> remapped.add(condition.accept(new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef input) {
-                return new RexInputRef(rightFields.applyAsInt(input.getIndex()), input.getType());
-            }
-
-            @Override
-            public RexNode visitFieldAccess(RexFieldAccess access) {
-                return isVariable(access)
-                        ? new RexInputRef(access.getField().getIndex(), access.getType())
-                        : super.visitFieldAccess(access);
-            }
-        })));
-        return RexUtil.composeConjunction(rex, remapped);
-    }
-
-    private boolean isVariable(RexNode node) {
-        return node instanceof RexFieldAccess access
-                && access.getReferenceExpr() instanceof RexCorrelVariable reference
-                && reference.id.equals(variable);
+    private boolean isVariable(Expr expr) {
+        return expr instanceof CorrelationRef reference
+                && reference.correlationId() == correlate.getCorrelationId().getId();
     }
 
     /** Pulls correlated conditions out of a relation. Returns null if the variable is used anywhere else. */
     private @Nullable PullResult pull(RelNode rel) {
-        if (!RexFields.uses(rel, variable)) {
+        if (!Rels.contains(rel, this::isVariable)) {
             return new PullResult(rel, List.of());
         }
-        if (rel instanceof Filter filter) {
-            return pullFilter(filter);
-        }
-        return rel instanceof Project project ? pullProject(project) : null;
-    }
-
-    private @Nullable PullResult pullFilter(Filter filter) {
-        PullResult input = pull(filter.getInput());
+        PullResult input = rel instanceof Filter || rel instanceof Project ? pull(rel.getInput(0)) : null;
         if (input == null) {
             return null;
         }
-        List<RexNode> conditions = new ArrayList<>(input.conditions);
-        List<RexNode> uncorrelated = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-            (RexFields.uses(conjunct, variable) ? conditions : uncorrelated).add(conjunct);
-        }
-        return new PullResult(Rels.filter(input.rel, uncorrelated), conditions);
+        return rel instanceof Filter filter ? pullFilter(filter, input) : pullProject((Project) rel, input);
     }
 
-    /** Pulls conditions above a projection, adding the fields that they need to its output. */
-    private @Nullable PullResult pullProject(Project project) {
-        if (project.containsOver()
-                || project.getProjects().stream()
-                        .anyMatch(e -> RexFields.uses(e, variable) || !RexUtil.isDeterministic(e))) {
-            return null;
+    private PullResult pullFilter(Filter filter, PullResult input) {
+        List<Expr> conditions = new ArrayList<>(input.conditions);
+        List<Expr> uncorrelated = new ArrayList<>();
+        for (Expr conjunct : Exprs.conjuncts(Rexes.toExpr(filter.getCondition()))) {
+            (Exprs.contains(conjunct, this::isVariable) ? conditions : uncorrelated).add(conjunct);
         }
-        PullResult input = pull(project.getInput());
-        if (input == null) {
-            return null;
-        }
-        List<RexNode> expressions = new ArrayList<>(project.getProjects());
-        TreeMap<Integer, Integer> newIndexes = new TreeMap<>();
-        for (int field : RexFields.inputFields(input.conditions)) {
-            newIndexes.put(field, expressions.size());
-            expressions.add(rex.makeInputRef(input.rel, field));
-        }
-        RelNode wider = Rels.builder(correlate.getCluster())
-                .push(input.rel)
-                .project(expressions, List.of(), true)
-                .build();
-        List<RexNode> conditions = new ArrayList<>();
-        input.conditions.forEach(condition ->
-                conditions.add(Rels.remapFields(condition, field -> newIndexes.getOrDefault(field, field))));
-        return new PullResult(wider, conditions);
+        return new PullResult(Rels.filter(input.rel, Logical.and(uncorrelated)), conditions);
     }
 
-    /** Rewrites an aggregate without GROUP BY, which must produce a row even for an outer row with no matches. */
-    private @Nullable RelNode decorrelateAggregate() {
-        if (correlate.getJoinType() != JoinRelType.INNER && correlate.getJoinType() != JoinRelType.LEFT) {
+    /** Pulls conditions above a projection, adding the columns that they need to its output. */
+    private @Nullable PullResult pullProject(Project project, PullResult input) {
+        List<Expr> exprs = Rexes.toExpr(project.getProjects());
+        if (exprs.stream().anyMatch(expr -> Exprs.contains(expr, this::isVariable))) {
             return null;
         }
-        List<Project> projections = new ArrayList<>();
-        RelNode node = correlate.getRight();
-        while (node instanceof Project project
-                && !project.containsOver()
-                && project.getProjects().stream().noneMatch(e -> RexFields.uses(e, variable))) {
-            projections.add(0, project);
-            node = project.getInput();
+        ImmutableBitSet needed = input.conditionColumns();
+        needed.toList().stream().map(Rels.columns(input.rel)::get).forEach(exprs::add);
+        return new PullResult(
+                Rels.project(input.rel, exprs),
+                input.conditions.stream()
+                        .map(condition ->
+                                Exprs.remapColumns(condition, column -> Rels.width(project) + needed.indexOf(column)))
+                        .toList());
+    }
+
+    /** Joins an aggregate without GROUP BY and the projections above it. Every outer row gets a result row. */
+    private @Nullable RelNode joinAggregate(RelNode right) {
+        if (right instanceof Aggregate aggregate) {
+            return groupAndJoin(aggregate);
         }
-        if (!(node instanceof Aggregate aggregate)
-                || !SubqueryColumns.hasOneRow(aggregate)
-                || !isEmptySafe(aggregate)) {
+        RelNode joined = joinAggregate(right.getInput(0));
+        if (joined == null) {
             return null;
         }
+        List<Expr> exprs = Rels.columns(correlate.getLeft());
+        Rexes.toExpr(((Project) right).getProjects())
+                .forEach(expr -> exprs.add(overJoin(expr, IntUnaryOperator.identity())));
+        return Rels.project(joined, exprs);
+    }
+
+    private @Nullable RelNode groupAndJoin(Aggregate aggregate) {
+        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         PullResult input = pull(aggregate.getInput());
-        return input == null || input.conditions.isEmpty() ? null : groupAndJoin(aggregate, input, projections);
-    }
-
-    /**
-     * Returns whether every aggregate has a known result for empty input: 0 for COUNT, otherwise NULL. SINGLE_VALUE is
-     * excluded because it could fail for a group that no outer row refers to.
-     */
-    private static boolean isEmptySafe(Aggregate aggregate) {
-        return aggregate.getAggCallList().stream()
-                .allMatch(call -> switch (call.getAggregation().getKind()) {
-                    case COUNT, SUM, AVG, MIN, MAX, ANY_VALUE, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> true;
-                    default -> false;
-                });
-    }
-
-    private @Nullable RelNode groupAndJoin(Aggregate aggregate, PullResult input, List<Project> projections) {
-        ImmutableBitSet keys = RexFields.inputFields(input.conditions);
-        if (!input.conditions.stream().allMatch(this::isKeyEquality)) {
+        // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
+        if (input == null
+                || !input.conditions.stream().allMatch(Decorrelator::isKeyEquality)
+                || calls.stream().anyMatch(call -> !call.order().isEmpty())) {
             return null;
         }
-        List<AggregateCall> calls = new ArrayList<>();
-        for (AggregateCall call : aggregate.getAggCallList()) {
-            // Derive the type again: a group is never empty, so the result may no longer be nullable.
-            calls.add(call.adaptTo(input.rel, call.getArgList(), call.filterArg, 0, keys.cardinality()));
+        ImmutableBitSet keys = input.conditionColumns();
+        RelNode join = Rels.join(
+                correlate.getLeft(),
+                Rels.aggregate(input.rel, keys, calls),
+                overJoin(Logical.and(input.conditions), keys::indexOf),
+                JoinRelType.LEFT);
+        List<Expr> values = Rels.columns(correlate.getLeft());
+        for (AggregateCall call : calls) {
+            Expr value = new ColumnRef(values.size() + keys.cardinality(), call.type(), true);
+            values.add(
+                    switch (call.function()) {
+                        case COUNT, COUNT_STAR, REGR_COUNT ->
+                            new Coalesce(List.of(value, new Literal(call.type(), 0L)), call.type());
+                        default -> value;
+                    });
         }
-        RelNode groups = aggregate.copy(aggregate.getTraitSet(), input.rel, keys, null, calls);
-        RelNode left = correlate.getLeft();
-        RexNode condition = joinCondition(input.conditions, field -> fieldCount(left) + keys.indexOf(field));
-        RelNode join = Rels.join(left, groups, condition, JoinRelType.LEFT);
-        List<RexNode> values = new ArrayList<>(Rels.fields(join, 0, fieldCount(left)));
-        int first = fieldCount(left) + keys.cardinality();
-        for (int i = 0; i < aggregate.getAggCallList().size(); i++) {
-            values.add(orZero(aggregate.getAggCallList().get(i), rex.makeInputRef(join, first + i)));
-        }
-        RelNode columns = Rels.builder(correlate.getCluster())
-                .push(join)
-                .project(values, List.of(), true)
-                .build();
-        return withProjects(columns, projections);
+        return Rels.project(join, values);
     }
 
-    private boolean isKeyEquality(RexNode condition) {
-        if (condition.getKind() != SqlKind.EQUALS) {
-            return false;
-        }
-        List<RexNode> operands = ((RexCall) condition).getOperands();
-        return (operands.get(0) instanceof RexInputRef && !RexFields.usesInput(operands.get(1)))
-                || (operands.get(1) instanceof RexInputRef && !RexFields.usesInput(operands.get(0)));
+    /** Returns whether a condition selects one group of a column. */
+    private static boolean isKeyEquality(Expr condition) {
+        List<Expr> operands = Exprs.children(condition);
+        return condition instanceof Call call
+                && call.function() == Intrinsic.EQUAL
+                && (isKey(operands.get(0), operands.get(1)) || isKey(operands.get(1), operands.get(0)));
     }
 
-    private RexNode orZero(AggregateCall call, RexNode value) {
-        if (call.getAggregation().getKind() != SqlKind.COUNT) {
-            return value;
-        }
-        return rex.makeCall(
-                call.getType(),
-                SqlStdOperatorTable.CASE,
-                List.of(rex.makeCall(SqlStdOperatorTable.IS_NULL, value), rex.makeZeroLiteral(call.getType()), value));
-    }
-
-    /** Applies the original projections to the aggregate's columns, which now follow the left fields. */
-    private RelNode withProjects(RelNode joined, List<Project> projections) {
-        int leftFields = fieldCount(correlate.getLeft());
-        RelNode result = joined;
-        for (Project project : projections) {
-            List<RexNode> expressions = new ArrayList<>(Rels.fields(result, 0, leftFields));
-            project.getProjects()
-                    .forEach(expression -> expressions.add(Rels.remapFields(expression, field -> field + leftFields)));
-            result = Rels.builder(correlate.getCluster())
-                    .push(result)
-                    .project(expressions, List.of(), true)
-                    .build();
-        }
-        return result;
+    private static boolean isKey(Expr column, Expr value) {
+        return column instanceof ColumnRef
+                && !Exprs.usesColumns(value)
+                && KeyBounds.isSearchable(column.type(), value.type());
     }
 }

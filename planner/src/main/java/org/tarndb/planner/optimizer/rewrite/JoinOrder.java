@@ -4,46 +4,40 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.optimizer.predicate.RexFields;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.storage.error.Cancellation;
 
 /** A rewrite that reorders inner joins to minimize the total number of intermediate rows. */
 public final class JoinOrder {
     private final RowEstimator estimator;
+    private final Cancellation cancellation;
 
-    public JoinOrder(RowEstimator estimator) {
+    public JoinOrder(RowEstimator estimator, Cancellation cancellation) {
+        this.cancellation = cancellation;
         this.estimator = estimator;
     }
 
     public RelNode apply(RelNode rel) {
+        cancellation.throwIfCancelled();
         if (isInner(rel)) {
             List<RelNode> inputs = new ArrayList<>();
             List<RexNode> conjuncts = new ArrayList<>();
             collect(rel, 0, inputs, conjuncts);
             if (inputs.size() > 2 && inputs.size() <= JoinGraph.MAX_INPUTS) {
-                return new JoinGraph(rel, inputs, conjuncts, estimator).optimize();
+                inputs.replaceAll(this::apply);
+                return new JoinGraph(inputs, conjuncts, estimator).optimize();
             }
         }
-        return applyToInputs(rel);
-    }
-
-    private RelNode applyToInputs(RelNode rel) {
-        List<RelNode> inputs = new ArrayList<>();
-        boolean changed = false;
-        for (RelNode input : rel.getInputs()) {
-            RelNode ordered = apply(input);
-            inputs.add(ordered);
-            changed |= ordered != input;
-        }
-        return changed ? rel.copy(rel.getTraitSet(), inputs) : rel;
+        return Rels.mapInputs(rel, this::apply);
     }
 
     private static boolean isInner(RelNode rel) {
@@ -53,7 +47,7 @@ public final class JoinOrder {
     /** Flattens nested inner joins. {@code offset} is the index of the relation's first field in the flattened join. */
     private void collect(RelNode rel, int offset, List<RelNode> inputs, List<RexNode> conjuncts) {
         if (!isInner(rel)) {
-            inputs.add(apply(rel));
+            inputs.add(rel);
             return;
         }
         Join join = (Join) rel;
@@ -72,13 +66,12 @@ public final class JoinOrder {
      * pair with the smallest result. The rows of a cross join count double.
      */
     private static final class JoinGraph {
-        /** The size limit that results from representing sets of inputs as int bit masks. */
-        static final int MAX_INPUTS = 30;
+        /** The size limit that results from representing sets of inputs as long bit masks. */
+        static final int MAX_INPUTS = Long.SIZE;
 
         private static final int MAX_EXHAUSTIVE_INPUTS = 9;
         private static final double DEFAULT_SELECTIVITY = 0.25;
 
-        private final RelNode original;
         private final List<RelNode> inputs;
         private final RowEstimator estimator;
         private final int[] inputOfField;
@@ -86,18 +79,18 @@ public final class JoinOrder {
         private final List<Edge> edges = new ArrayList<>();
 
         /** A join condition, the bit mask of the inputs that it refers to, and its selectivity. */
-        private record Edge(RexNode condition, int inputs, double selectivity) {
-            boolean within(int set) {
+        private record Edge(RexNode condition, long inputs, double selectivity) {
+            boolean within(long set) {
                 return (inputs & ~set) == 0;
             }
         }
 
         /** A join tree over a bit mask of inputs. A leaf has null children. */
         private record Tree(
-                int inputs, @Nullable Tree left, @Nullable Tree right, double rows, double cost) {}
+                long inputs, @Nullable Tree left, @Nullable Tree right, double rows, double cost) {}
 
-        JoinGraph(RelNode original, List<RelNode> inputs, List<RexNode> conjuncts, RowEstimator estimator) {
-            this.original = original;
+        JoinGraph(List<RelNode> inputs, List<RexNode> conjuncts, RowEstimator estimator) {
+
             this.inputs = inputs;
             this.estimator = estimator;
             this.offsets = new int[inputs.size() + 1];
@@ -112,15 +105,15 @@ public final class JoinOrder {
         }
 
         private Edge edge(RexNode condition) {
-            int set = 0;
-            for (int field : RexFields.inputFields(List.of(condition))) {
-                set |= 1 << inputOfField[field];
+            long set = 0;
+            for (int field : Rexes.inputFields(List.of(condition))) {
+                set |= 1L << inputOfField[field];
             }
-            if (Integer.bitCount(set) != 2) {
+            if (Long.bitCount(set) != 2) {
                 return new Edge(condition, set, DEFAULT_SELECTIVITY);
             }
-            int first = Integer.numberOfTrailingZeros(set);
-            int second = 31 - Integer.numberOfLeadingZeros(set);
+            int first = Long.numberOfTrailingZeros(set);
+            int second = Long.SIZE - 1 - Long.numberOfLeadingZeros(set);
             int firstFields = offsets[first + 1] - offsets[first];
             RexNode local = Rels.remapFields(condition, field -> {
                 int input = inputOfField[field];
@@ -134,11 +127,11 @@ public final class JoinOrder {
         }
 
         private Tree leaf(int input) {
-            return new Tree(1 << input, null, null, Math.max(1, estimator.rows(inputs.get(input))), 0);
+            return new Tree(1L << input, null, null, Math.max(1, estimator.rows(inputs.get(input))), 0);
         }
 
         private Tree join(Tree left, Tree right) {
-            int set = left.inputs | right.inputs;
+            long set = left.inputs | right.inputs;
             double rows = left.rows * right.rows;
             boolean connected = false;
             for (Edge edge : edges) {
@@ -152,10 +145,10 @@ public final class JoinOrder {
         }
 
         private Tree exhaustive() {
-            int all = allInputs();
+            int all = (int) allInputs();
             @Nullable Tree[] best = new @Nullable Tree[all + 1];
             for (int set = 1; set <= all; set++) {
-                best[set] = Integer.bitCount(set) == 1 ? leaf(Integer.numberOfTrailingZeros(set)) : bestOf(set, best);
+                best[set] = Long.bitCount(set) == 1 ? leaf(Long.numberOfTrailingZeros(set)) : bestOf(set, best);
             }
             return Objects.requireNonNull(best[all]);
         }
@@ -202,7 +195,7 @@ public final class JoinOrder {
         private ReorderedJoin build(Tree tree) {
             List<Integer> fields = new ArrayList<>();
             if (tree.left == null || tree.right == null) {
-                int input = Integer.numberOfTrailingZeros(tree.inputs);
+                int input = Long.numberOfTrailingZeros(tree.inputs);
                 for (int i = offsets[input]; i < offsets[input + 1]; i++) {
                     fields.add(i);
                 }
@@ -216,27 +209,23 @@ public final class JoinOrder {
             for (Edge edge : edges) {
                 boolean appliesHere =
                         edge.within(tree.inputs) && !edge.within(tree.left.inputs) && !edge.within(tree.right.inputs);
-                boolean appliesAtRoot = Integer.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
+                boolean appliesAtRoot = Long.bitCount(edge.inputs) < 2 && tree.inputs == allInputs();
                 if (appliesHere || appliesAtRoot) {
                     conditions.add(Rels.remapFields(edge.condition, fields::indexOf));
                 }
             }
-            RexBuilder rex = original.getCluster().getRexBuilder();
-            RexNode condition = RexUtil.composeConjunction(rex, conditions);
+
+            RexNode condition = RexUtil.composeConjunction(Rexes.BUILDER, conditions);
             return new ReorderedJoin(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
         }
 
-        private int allInputs() {
-            return (1 << inputs.size()) - 1;
+        private long allInputs() {
+            return -1L >>> (Long.SIZE - inputs.size());
         }
 
         private RelNode withOriginalFields(ReorderedJoin reordered) {
-            List<RexNode> fields = new ArrayList<>();
-            for (int i = 0; i < inputOfField.length; i++) {
-                fields.add(
-                        original.getCluster().getRexBuilder().makeInputRef(reordered.rel, reordered.fields.indexOf(i)));
-            }
-            return Rels.project(reordered.rel, fields, original);
+            return Rels.select(
+                    reordered.rel, IntStream.range(0, inputOfField.length).map(reordered.fields::indexOf));
         }
     }
 }

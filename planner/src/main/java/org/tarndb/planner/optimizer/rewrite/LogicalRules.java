@@ -2,12 +2,11 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.List;
 import org.apache.calcite.plan.RelOptRule;
+import org.apache.calcite.plan.RelOptRuleCall;
 import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterJoinRule;
@@ -17,25 +16,16 @@ import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
-import org.apache.calcite.rex.RexUtil;
+import org.tarndb.storage.error.Cancellation;
 
 /**
  * Heuristic rewrites that push filters down and merge projections. The rules are instantiated individually because
  * referring to Calcite's CoreRules would load hundreds of rule classes.
  */
 public final class LogicalRules {
-    /** Pushes filters through deterministic projections only. A volatile expression must not be evaluated twice. */
-    private static final RelOptRule FILTER_PAST_PROJECT = FilterProjectTransposeRule.Config.DEFAULT
-            .withOperandFor(
-                    Filter.class,
-                    filter -> true,
-                    Project.class,
-                    project -> project.getProjects().stream().allMatch(RexUtil::isDeterministic))
-            .withRelBuilderFactory(Rels.FACTORY)
-            .toRule();
 
     private static final List<RelOptRule> RULES = List.of(
-            FILTER_PAST_PROJECT,
+            toRule(FilterProjectTransposeRule.Config.DEFAULT.withCopyFilter(false)),
             toRule(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
             toRule(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
             toRule(FilterMergeRule.Config.DEFAULT),
@@ -55,9 +45,27 @@ public final class LogicalRules {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
     }
 
-    public static RelNode apply(RelNode rel) {
-        HepPlanner planner = new HepPlanner(PROGRAM);
+    public static RelNode apply(RelNode rel, Cancellation cancellation) {
+        HepPlanner planner = new HepPlanner(PROGRAM) {
+            @Override
+            protected void fireRule(RelOptRuleCall call) {
+                cancellation.throwIfCancelled();
+                if (isSafe(call)) {
+                    super.fireRule(call);
+                }
+            }
+        };
         planner.setRoot(rel);
         return planner.findBestExp();
+    }
+
+    /**
+     * Rejects the matches for which Calcite's rules would change the result. A volatile expression must be neither copied nor
+     * moved, and an aggregation without GROUP BY produces a row even if a filter below it rejects everything.
+     */
+    private static boolean isSafe(RelOptRuleCall call) {
+        List<RelNode> moved =
+                call.getRule() instanceof ProjectMergeRule ? List.of(call.<RelNode>rel(1)) : call.getRelList();
+        return moved.stream().noneMatch(rel -> Rels.isVolatile(rel) || Rels.hasOneRow(rel));
     }
 }

@@ -4,66 +4,188 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptCluster;
-import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.plan.hep.HepPlanner;
+import org.apache.calcite.plan.hep.HepProgram;
+import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.RelFactories;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalJoin;
-import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rel.logical.LogicalProject;
+import org.apache.calcite.rel.logical.LogicalSort;
+import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
+import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
+import org.apache.calcite.rel.metadata.RelMetadataQuery;
+import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.OpaqueAggregate;
+import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.calcite.operator.Rexes;
+import org.tarndb.planner.calcite.schema.TypeMapping;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.storage.type.SqlType;
 
-/**
- * Factories for Calcite relational nodes. Simplification is disabled because Calcite's arithmetic differs from Tarn's.
- */
+/** Factories and accessors for Calcite relational nodes, in terms of Tarn's expressions. */
 public final class Rels {
-    static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(RelBuilder.Config.DEFAULT
-            .withSimplify(false)
-            .withSimplifyLimit(false)
-            .withSimplifyValues(false)
-            .withPruneInputOfAggregate(false)));
+    /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
+    static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
+            RelBuilder.Config.DEFAULT.withSimplify(false).withBloat(-1).withPruneInputOfAggregate(false),
+            (RelFactories.FilterFactory) (input, condition, variables) -> filter(input, List.of(condition))));
 
     private Rels() {}
 
-    static RelBuilder builder(RelOptCluster cluster) {
-        return FACTORY.create(cluster, null);
+    /** Creates the environment for the nodes of one statement. */
+    public static RelOptCluster newCluster() {
+        RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
+        // Calcite's default constant folder and metadata provider both generate and compile Java code.
+        planner.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
+        RelOptCluster cluster = RelOptCluster.create(planner, Rexes.BUILDER);
+        cluster.setMetadataQuerySupplier(
+                () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
+        return cluster;
     }
 
-    static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
+    public static int width(RelNode rel) {
+        return rel.getRowType().getFieldCount();
+    }
+
+    public static List<SqlType> types(RelNode rel) {
+        return rel.getRowType().getFieldList().stream()
+                .map(field -> TypeMapping.fromCalcite(field.getType()))
+                .toList();
+    }
+
+    /** Returns a mutable list with a reference to each column. */
+    public static List<Expr> columns(RelNode rel) {
+        return new ArrayList<>(Exprs.columns(types(rel), 0));
+    }
+
+    /** Adds a projection unless it would return the input unchanged. */
+    public static RelNode project(RelNode input, List<Expr> exprs) {
+        return Exprs.isIdentity(exprs, width(input))
+                ? input
+                : LogicalProject.create(
+                        input, List.of(), Rexes.toRex(exprs), TypeMapping.rowType(Exprs.types(exprs)), Set.of());
+    }
+
+    /** Projects the columns with the given indexes. */
+    public static RelNode select(RelNode input, IntStream indexes) {
+        return project(input, indexes.mapToObj(columns(input)::get).toList());
+    }
+
+    public static RelNode firstColumns(RelNode input, int count) {
+        return select(input, IntStream.range(0, count));
+    }
+
+    /** Adds a filter unless the condition is TRUE. */
+    public static RelNode filter(RelNode input, Expr condition) {
+        return Literal.TRUE.equals(condition) ? input : LogicalFilter.create(input, Rexes.toRex(condition));
+    }
+
+    /** Adds a filter. The conversion flattens nested ANDs and ORs, as Calcite requires. */
+    public static RelNode filter(RelNode input, List<RexNode> conjuncts) {
+        return filter(input, Logical.and(Rexes.toExpr(conjuncts)));
+    }
+
+    public static RelNode join(RelNode left, RelNode right, Expr condition, JoinRelType type) {
+        return join(
+                left, right, RexUtil.composeConjunction(Rexes.BUILDER, Rexes.toRex(Exprs.conjuncts(condition))), type);
+    }
+
+    public static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
         return LogicalJoin.create(left, right, List.of(), condition, Set.of(), type);
     }
 
-    static RelNode correlate(RelNode left, RelNode right, CorrelationId variable, JoinRelType type) {
-        return LogicalCorrelate.create(
-                left, right, List.of(), variable, RelOptUtil.correlationColumns(variable, right), type);
+    /**
+     * Creates a correlated join.
+     *
+     * @param outerValues expressions over the left row, which the right input reads by their list index from
+     *     the variable {@code id}
+     */
+    public static RelNode correlate(RelNode left, RelNode right, int id, List<Expr> outerValues, JoinRelType type) {
+        if (outerValues.isEmpty()) {
+            return join(left, right, Literal.TRUE, type);
+        }
+        // The variable is bound to the whole left row, so the outer values are moved to its front.
+        List<Expr> reordered = Rexes.toExpr(Rexes.toRex(outerValues));
+        List<Expr> columns = columns(left);
+        columns.stream().filter(column -> !reordered.contains(column)).forEach(reordered::add);
+        RelNode join = LogicalCorrelate.create(
+                project(left, reordered),
+                right,
+                List.of(),
+                new CorrelationId(id),
+                ImmutableBitSet.range(outerValues.size()),
+                type);
+        return select(
+                join,
+                IntStream.concat(
+                        columns.stream().mapToInt(reordered::indexOf), IntStream.range(reordered.size(), width(join))));
     }
 
-    /** Adds a filter, or returns the input unchanged if there are no conjuncts. */
-    public static RelNode filter(RelNode input, List<RexNode> conjuncts) {
-        return conjuncts.isEmpty()
-                ? input
-                : LogicalFilter.create(
-                        input, RexUtil.composeConjunction(input.getCluster().getRexBuilder(), conjuncts));
+    public static RelNode aggregate(RelNode input, ImmutableBitSet keys, List<AggregateCall> calls) {
+        return LogicalAggregate.create(
+                input,
+                List.of(),
+                keys,
+                null,
+                calls.stream().map(OpaqueAggregate::toCalcite).toList());
     }
 
-    /** Rewrites an expression over the left input to read its fields from a correlation variable. */
-    public static RexNode toCorrelated(RexNode node, RelNode left, CorrelationId variable) {
-        RexBuilder rex = left.getCluster().getRexBuilder();
-        RexNode row = rex.makeCorrel(left.getRowType(), variable);
-        return node.accept(new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef input) {
-                return rex.makeFieldAccess(row, input.getIndex());
-            }
-        });
+    /** Adds ORDER BY, OFFSET and LIMIT, or returns the input if all are absent. */
+    public static RelNode sort(RelNode input, List<SortKey> keys, @Nullable Expr offset, @Nullable Expr fetch) {
+        if (keys.isEmpty() && offset == null && fetch == null) {
+            return input;
+        }
+        List<RelFieldCollation> order = keys.stream()
+                .map(key -> new RelFieldCollation(
+                        key.column(),
+                        key.descending()
+                                ? RelFieldCollation.Direction.DESCENDING
+                                : RelFieldCollation.Direction.ASCENDING,
+                        key.nullsFirst()
+                                ? RelFieldCollation.NullDirection.FIRST
+                                : RelFieldCollation.NullDirection.LAST))
+                .toList();
+        return LogicalSort.create(
+                input,
+                RelCollations.of(order),
+                offset == null ? null : Rexes.toRex(offset),
+                fetch == null ? null : Rexes.toRex(fetch));
+    }
+
+    public static RelNode limit(RelNode input, long rows) {
+        return sort(input, List.of(), null, new Literal(SqlType.BIGINT, rows));
+    }
+
+    /** Returns a node with a function applied to each input. */
+    public static RelNode mapInputs(RelNode rel, UnaryOperator<RelNode> operator) {
+        List<RelNode> inputs = new ArrayList<>(rel.getInputs());
+        inputs.replaceAll(operator);
+        return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
     }
 
     /** Returns a copy of an expression with its input fields renumbered. */
@@ -76,24 +198,43 @@ public final class Rels {
         });
     }
 
-    static List<RexNode> fields(RelNode rel, int from, int count) {
-        List<RexNode> fields = new ArrayList<>();
-        for (int i = from; i < from + count; i++) {
-            fields.add(rel.getCluster().getRexBuilder().makeInputRef(rel, i));
+    /** Returns the expressions of one node. */
+    public static List<Expr> expressions(RelNode rel) {
+        if (rel instanceof OperatorRel operator) {
+            return operator.expressions();
         }
-        return fields;
+        List<Expr> exprs = new ArrayList<>();
+        rel.accept(new RexShuttle() {
+            @Override
+            public RexNode visitCall(RexCall call) {
+                exprs.add(Rexes.toExpr(call));
+                return call;
+            }
+        });
+        return exprs;
     }
 
-    /** Projects the leading fields of a relation, taking their count and names from {@code template}. */
-    static RelNode firstFields(RelNode rel, RelNode template) {
-        int count = template.getRowType().getFieldCount();
-        return project(rel, fields(rel, 0, count), template);
+    /** Returns whether one node evaluates a volatile expression. */
+    public static boolean isVolatile(RelNode rel) {
+        if (rel instanceof LogicalProject project) {
+            return !project.getProjects().stream().allMatch(RexUtil::isDeterministic);
+        }
+        if (rel instanceof LogicalJoin join) {
+            return !RexUtil.isDeterministic(join.getCondition());
+        }
+        return rel instanceof LogicalFilter filter && !RexUtil.isDeterministic(filter.getCondition());
     }
 
-    static RelNode project(RelNode rel, List<RexNode> expressions, RelNode template) {
-        return builder(rel.getCluster())
-                .push(rel)
-                .project(expressions, template.getRowType().getFieldNames(), true)
-                .build();
+    /** Returns whether a test holds for any part of any expression in a tree. */
+    static boolean contains(RelNode rel, Predicate<Expr> test) {
+        return expressions(rel).stream().anyMatch(expr -> Exprs.contains(expr, test))
+                || rel.getInputs().stream().anyMatch(input -> contains(input, test));
+    }
+
+    /** Returns whether a relation is an aggregation without GROUP BY, which produces exactly one row. */
+    public static boolean hasOneRow(RelNode rel) {
+        return rel instanceof LogicalAggregate aggregate
+                ? aggregate.getGroupSet().isEmpty()
+                : rel instanceof LogicalProject project && hasOneRow(project.getInput());
     }
 }

@@ -1,4 +1,4 @@
-/** Logical rewrites: subquery removal, filter pushdown, join ordering, column pruning and decorrelation. */
+/** Logical rewrites: filter pushdown, join ordering, column pruning and decorrelation. */
 @NullMarked
 package org.tarndb.planner.optimizer.rewrite;
 

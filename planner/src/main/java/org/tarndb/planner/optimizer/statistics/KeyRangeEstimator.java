@@ -39,7 +39,7 @@ public final class KeyRangeEstimator {
         int points = last.intervals().isEmpty() ? bounds.size() : bounds.size() - 1;
         double rows = points == 0 ? statistics.entries(table, index) : statistics.rowsPerValue(table, index, points);
         for (Sargable bound : bounds.subList(0, points)) {
-            rows *= bound.points().size();
+            rows *= bound.estimatedPoints();
         }
         if (points < bounds.size()) {
             rows *= fraction(last);

@@ -1,6 +1,7 @@
 package org.tarndb.planner.optimizer.statistics;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
@@ -16,19 +17,23 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
-import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 
 /** Cardinality estimation for relational nodes. Each instance serves one statement and is not thread-safe. */
 public final class RowEstimator {
     /** The estimate for a relation without statistics. */
     private static final double DEFAULT_ROWS = 100;
+
+    /** A cap that keeps products of estimates finite. */
+    private static final double MAX_ROWS = 1e18;
 
     private static final double GROUPS_PER_ROW = 0.1;
     private static final double DEFAULT_MATCH_FRACTION = 0.5;
@@ -45,7 +50,7 @@ public final class RowEstimator {
     public double rows(RelNode rel) {
         Double rows = cache.get(rel);
         if (rows == null) {
-            rows = estimate(rel);
+            rows = Math.min(estimate(rel), MAX_ROWS);
             cache.put(rel, rows);
         }
         return rows;
@@ -78,10 +83,10 @@ public final class RowEstimator {
         }
         if (rel instanceof Sort sort) {
             double rows = rows(sort.getInput());
-            return sort.fetch instanceof RexLiteral literal ? Math.min(rows, RexLiteral.intValue(literal)) : rows;
+            return sort.fetch == null ? rows : Math.min(rows, count(sort.fetch));
         }
-        if (rel instanceof Values values) {
-            return values.tuples.size();
+        if (rel instanceof OperatorRel operator && operator.getInputs().isEmpty()) {
+            return operator.implement(List.of()).estimatedRows();
         }
         if (rel instanceof Union) {
             return rel.getInputs().stream().mapToDouble(this::rows).sum();
@@ -89,7 +94,14 @@ public final class RowEstimator {
         if (rel instanceof Intersect || rel instanceof Minus) {
             return rows(rel.getInput(0)) * DEFAULT_MATCH_FRACTION;
         }
-        return rel.getInputs().isEmpty() ? DEFAULT_ROWS : rows(rel.getInput(0));
+        return rows(rel.getInput(0));
+    }
+
+    /** Estimates the value of LIMIT or OFFSET. */
+    public static double count(RexNode rows) {
+        return Rexes.toExpr(rows) instanceof Literal literal && literal.value() instanceof Long count
+                ? Math.max(0, count)
+                : DEFAULT_ROWS;
     }
 
     private double join(Join join) {
@@ -136,7 +148,7 @@ public final class RowEstimator {
         for (int column : aggregate.getGroupSet()) {
             groups *= distinct(aggregate.getInput(), column);
         }
-        return Math.max(1, Math.min(rows, groups)) * aggregate.getGroupSets().size();
+        return Math.max(1, Math.min(rows, groups));
     }
 
     double distinct(RelNode rel, int field) {
@@ -225,7 +237,7 @@ public final class RowEstimator {
         if (table == null) {
             return null;
         }
-        int term = statistics.terms(table.table()).term(expression);
+        int term = statistics.terms(table.table()).term(Rexes.toExpr(expression));
         return term == TableTerms.NONE ? null : new Origin((TableScan) node, term);
     }
 }

@@ -8,9 +8,13 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
-import org.tarndb.planner.optimizer.predicate.CorrelationScope;
-import org.tarndb.planner.optimizer.predicate.RexFields;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
@@ -63,15 +67,18 @@ final class Selectivity {
             case EQUALS, IS_NOT_DISTINCT_FROM -> equality(rel, (RexCall) condition);
             case NOT_EQUALS, IS_DISTINCT_FROM -> 1 - equality(rel, (RexCall) condition);
             case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
-            case LIKE -> PATTERN;
+
             case IS_NULL -> IS_NULL;
             case IS_NOT_NULL -> 1 - IS_NULL;
-            case OTHER_FUNCTION ->
-                condition instanceof RexCall call && call.getOperands().size() > 2
-                        ? Math.min(0.9, EQUALITY * (call.getOperands().size() - 1))
-                        : UNKNOWN;
-            default -> UNKNOWN;
+            default -> ofOpaque(Rexes.toExpr(condition));
         };
+    }
+
+    private static double ofOpaque(Expr condition) {
+        if (condition instanceof InSet in) {
+            return Math.min(0.9, EQUALITY * in.items().size());
+        }
+        return condition instanceof Call call && call.function().sqlName().startsWith("~") ? PATTERN : UNKNOWN;
     }
 
     /**
@@ -79,17 +86,18 @@ final class Selectivity {
      * condition. Returns null if there is neither.
      */
     private @Nullable Double indexSelectivity(RelNode rel, RexNode condition) {
-        if (!(rel instanceof TableScan scan) || RexFields.usesVariables(condition)) {
+        if (!(rel instanceof TableScan scan)) {
             return null;
         }
         CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-        if (table == null) {
+        Expr expr = Rexes.toExpr(condition);
+        if (table == null || Exprs.contains(expr, CorrelationRef.class::isInstance)) {
             return null;
         }
         TableDef def = table.table();
         TableTerms terms = statistics.terms(def);
         double rows = statistics.rows(def);
-        Sargable sargable = Sargable.of(condition, CorrelationScope.root(), terms);
+        Sargable sargable = Sargable.of(expr, terms);
         if (sargable != null && rows == 0) {
             return 0.0;
         }
@@ -100,7 +108,7 @@ final class Selectivity {
             if (sargable != null && index.coversAllRows() && terms.term(index, 0) == sargable.term()) {
                 return rangeSelectivity(def, index, sargable, rows);
             }
-            if (index.isPublic() && terms.isPredicate(index, condition)) {
+            if (index.isPublic() && terms.isPredicate(index, expr)) {
                 return rows == 0 ? 0 : Math.min(1, statistics.entries(def, index) / rows);
             }
         }
@@ -115,7 +123,7 @@ final class Selectivity {
     private double equality(RelNode rel, RexCall call) {
         double distinct = 1 / EQUALITY;
         for (RexNode operand : call.getOperands()) {
-            if (RexFields.usesInput(operand)) {
+            if (!Rexes.inputFields(List.of(operand)).isEmpty()) {
                 distinct = estimator.distinct(rel, operand, distinct);
                 break;
             }
@@ -136,7 +144,7 @@ final class Selectivity {
         return switch (condition.getKind()) {
             case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
             case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
-            case LIKE -> PATTERN;
+
             default -> UNKNOWN;
         };
     }

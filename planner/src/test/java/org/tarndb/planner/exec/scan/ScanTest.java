@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -30,6 +29,7 @@ import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -170,7 +170,10 @@ class ScanTest {
         assertAgree(table, to(value, false), compare(Intrinsic.LESS, type, value));
         assertAgree(
                 table,
-                new KeyBounds(List.of(List.of(new KeyBounds.Point(ExprCompiler.compile(value), true))), List.of()),
+                new KeyBounds(
+                        List.of(List.of(
+                                new KeyBounds.Point(ExprCompiler.compile(value), KeyBounds.Match.NOT_DISTINCT))),
+                        List.of()),
                 compare(Intrinsic.IS_NOT_DISTINCT_FROM, type, value));
     }
 

@@ -1,0 +1,174 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.Function.Volatility;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/** The state that all binders of one statement or stored expression share. Not thread-safe. */
+public final class BindContext {
+    /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
+    public static final int MAX_DEPTH = 400;
+    /** The maximum size of anything that the analyzer builds by copying, such as nested views. */
+    public static final int MAX_EXPANSION = 50_000;
+
+    /** The maximum width of a select list or a join. */
+    public static final int MAX_COLUMNS = 10_000;
+
+    private final ParameterTypes parameters;
+    private final boolean allowsParameters;
+    private final Cancellation cancellation;
+    private final Coercer coercer;
+    private NameResolver names;
+    private References references = new References();
+    private int depth;
+    private int sideEffects;
+    private boolean locksRows;
+
+    /** Creates a context. {@code parameters} is null if parameters are not allowed. */
+    public BindContext(NameResolver names, @Nullable ParameterTypes parameters, Cancellation cancellation) {
+        this.names = names;
+        this.allowsParameters = parameters != null;
+        this.parameters = parameters == null ? new ParameterTypes(List.of()) : parameters;
+        this.cancellation = cancellation;
+        this.coercer = new Coercer(this.parameters);
+    }
+
+    /** Creates the context for an expression that has no parameters. */
+    public static BindContext of(Catalog catalog, SearchPath path) {
+        return new BindContext(new NameResolver(catalog, path), null, Cancellation.never());
+    }
+
+    public NameResolver names() {
+        return names;
+    }
+
+    public ParameterTypes parameters() {
+        return parameters;
+    }
+
+    public References references() {
+        return references;
+    }
+
+    public Coercer coercer() {
+        return coercer;
+    }
+
+    public Cancellation cancellation() {
+        return cancellation;
+    }
+
+    /** Returns the number of volatile calls and locking clauses that have been bound. */
+    public int sideEffects() {
+        return sideEffects;
+    }
+
+    /** Returns whether the statement has a locking clause at any level. */
+    public boolean locksRows() {
+        return locksRows;
+    }
+
+    void recordLocking() {
+        sideEffects++;
+        locksRows = true;
+    }
+
+    /** Analyzes SQL from the catalog, whose names neither use the statement's search path nor count as its references. */
+    public <T> T inStoredSql(Supplier<T> analysis) {
+        NameResolver outerNames = names;
+        References outerReferences = references;
+        names = new NameResolver(names.catalog(), SearchPath.DEFAULT);
+        references = new References();
+        try {
+            return analysis.get();
+        } finally {
+            names = outerNames;
+            references = outerReferences;
+        }
+    }
+
+    /** Starts a nested construct, which {@link #exit} ends. Checks the nesting depth and polls for cancellation. */
+    public void enter() {
+        cancellation.throwIfCancelled();
+        checkLimit(++depth, MAX_DEPTH, "nested operations");
+    }
+
+    public void exit() {
+        depth--;
+    }
+
+    /** Throws STATEMENT_TOO_COMPLEX if a count exceeds its limit. */
+    public static void checkLimit(long count, int limit, String items) {
+        if (count > limit) {
+            throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")
+                    .withDetail("The limit is " + limit + " " + items + ".");
+        }
+    }
+
+    Expr parameter(Parameter node) {
+        if (!allowsParameters) {
+            throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in this expression");
+        }
+        return parameters.use(node.index());
+    }
+
+    SqlType type(TypeName name) {
+        return TypeNames.toSqlType(name, names);
+    }
+
+    /** Returns the registry name of a function. No schema other than {@code pg_catalog} contains functions. */
+    public String functionName(FunctionCall call) {
+        QualifiedName schema = call.name().qualifier();
+        if (schema != null) {
+            names.requireSchema(schema.last().text());
+        }
+        return call.name().toString();
+    }
+
+    /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
+    public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
+        ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
+        sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
+        return call;
+    }
+
+    /** Calls a scalar function or operator, converting the arguments. */
+    public Call call(String name, List<Expr> arguments) {
+        return call(resolve(name, arguments, List.of()), arguments);
+    }
+
+    Call call(ResolvedCall call, List<Expr> arguments) {
+        List<SqlType> types = call.argumentTypes();
+        if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
+            return Call.of(
+                    operator,
+                    SqlType.BOOLEAN,
+                    comparand(arguments.get(0), types.get(0)),
+                    comparand(arguments.get(1), types.get(1)));
+        }
+        return Call.of(call, coercer.coerce(arguments, types));
+    }
+
+    private Expr comparand(Expr operand, SqlType type) {
+        return Coercer.isUnknown(operand) ? coercer.resolveLike(operand, type) : coercer.coerce(operand, type);
+    }
+}

@@ -1,0 +1,135 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The conversion of bound expressions to required types. It also gives untyped literals and parameters their types. */
+public final class Coercer {
+    private final ParameterTypes parameters;
+
+    Coercer(ParameterTypes parameters) {
+        this.parameters = parameters;
+    }
+
+    public static boolean isUnknown(Expr expr) {
+        return expr.type().kind() == TypeKind.UNKNOWN;
+    }
+
+    /** Converts an expression without checking that the conversion is allowed. */
+    public Expr coerce(Expr expr, SqlType type) {
+        if (expr.type().equals(type)) {
+            return expr;
+        }
+        if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
+            return coerce(parameters.infer(parameter.index(), type), type);
+        }
+        if (isUnknown(expr) && expr instanceof Literal literal) {
+            return parse(literal.value(), type);
+        }
+        return NormalForm.foldCast(new CastExpr(expr, type));
+    }
+
+    public List<Expr> coerce(List<Expr> exprs, List<SqlType> types) {
+        return IntStream.range(0, exprs.size())
+                .mapToObj(i -> coerce(exprs.get(i), types.get(i)))
+                .toList();
+    }
+
+    /** Parses a literal. Plans are shared between sessions, so a value that depends on the time zone is parsed again later. */
+    private static Expr parse(@Nullable Object text, SqlType type) {
+        Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+        boolean local = type.dependsOnZone()
+                && !Objects.equals(value, Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.ofHours(1)));
+        return local ? new CastExpr(new Literal(SqlType.TEXT, text), type) : new Literal(type, value);
+    }
+
+    /** Treats an untyped literal or parameter as text. */
+    public Expr resolve(Expr expr) {
+        return isUnknown(expr) ? coerce(expr, SqlType.TEXT) : expr;
+    }
+
+    /**
+     * Types an untyped value that is compared with, or stored in, a value of another type. An integer parameter becomes
+     * BIGINT, so that one plan serves values of all sizes.
+     */
+    Expr resolveLike(Expr expr, SqlType other) {
+        if (!isUnknown(expr)) {
+            return expr;
+        }
+        return coerce(
+                expr,
+                expr instanceof ParameterRef && other.kind().isInteger() ? SqlType.BIGINT : other.unconstrained());
+    }
+
+    /** Converts the argument of a clause, such as WHERE or LIMIT, with an assignment cast. */
+    public Expr require(Expr expr, SqlType type, String construct, Node node) {
+        if (!Coercions.isAllowed(expr.type(), type, Coercions.Context.ASSIGNMENT)) {
+            throw errorAt(
+                    node,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "argument of " + construct + " must be type " + type + ", not type " + expr.type());
+        }
+        return StatementErrors.locate(node, () -> coerce(expr, type));
+    }
+
+    /** Checks that a value can be stored in a column. The conversion to the column's type is left to the writer. */
+    public Expr assign(Expr expr, ColumnDef target, Node node) {
+        if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
+            throw errorAt(
+                            node,
+                            ErrorCode.DATATYPE_MISMATCH,
+                            "column \"" + target.name() + "\" is of type " + target.type()
+                                    + " but expression is of type " + expr.type())
+                    .withHint("Rewrite or cast the expression.");
+        }
+        return StatementErrors.locate(node, () -> resolveLike(expr, target.type()));
+    }
+
+    /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */
+    public List<OutputColumn> resolve(List<OutputColumn> columns, List<@Nullable ColumnDef> targets, Node node) {
+        List<OutputColumn> resolved = new ArrayList<>();
+        for (OutputColumn column : columns) {
+            ColumnDef target = resolved.size() < targets.size() ? targets.get(resolved.size()) : null;
+            resolved.add(
+                    column.withExpr(target == null ? resolve(column.expr()) : assign(column.expr(), target, node)));
+        }
+        return resolved;
+    }
+
+    /** Converts the alternatives of a construct, such as CASE or UNION, to their common type. */
+    public List<Expr> unify(String construct, List<Expr> exprs) {
+        SqlType type = Coercions.commonType(construct, Exprs.types(exprs));
+        return exprs.stream().map(expr -> coerce(expr, type)).toList();
+    }
+
+    /** Prepares a value for sorting or duplicate elimination. */
+    public Expr comparable(Expr expr, Node node) {
+        Expr typed = resolve(expr);
+        if (!typed.type().isComparable()) {
+            throw errorAt(
+                    node,
+                    ErrorCode.UNDEFINED_FUNCTION,
+                    "could not identify a comparison operator for type " + typed.type());
+        }
+        return typed;
+    }
+}

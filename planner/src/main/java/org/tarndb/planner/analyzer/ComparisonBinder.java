@@ -1,0 +1,269 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.tarndb.parser.ast.expression.ArrayComparison;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.Literal.NullLiteral;
+import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.planner.analyzer.Scope.BoundSubquery;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Let;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The binding of comparisons. Row constructors are compared field by field, and a scalar is a row of one field. */
+final class ComparisonBinder {
+    /** The size above which an operand is not copied. Nested copies would otherwise grow exponentially. */
+    private static final int MAX_COPIED_NODES = 200;
+
+    private final ExpressionBinder binder;
+    private final BindContext context;
+
+    ComparisonBinder(ExpressionBinder binder, BindContext context) {
+        this.binder = binder;
+        this.context = context;
+    }
+
+    /** Builds an expression that uses an operand several times, evaluating it once if it is volatile or large. */
+    static Expr reuse(Expr operand, UnaryOperator<Expr> body) {
+        return Exprs.isVolatile(operand) || Exprs.size(operand) > MAX_COPIED_NODES
+                ? new Let(operand, body.apply(new Let.Variable(operand.type())))
+                : body.apply(operand);
+    }
+
+    List<Expr> fields(Expression node) {
+        if (!(node instanceof RowConstructor row)) {
+            return List.of(binder.bindOperand(node));
+        }
+        List<Expr> fields = new ArrayList<>();
+        for (Expression value : row.values()) {
+            if (value instanceof WholeRow all) {
+                binder.expand(all.table(), all).forEach(column -> fields.add(column.expr()));
+            } else {
+                fields.add(binder.bindOperand(value));
+            }
+        }
+        return fields;
+    }
+
+    Expr compare(String operator, Expression left, Expression right) {
+        if (left instanceof RowConstructor && right instanceof ScalarSubquery query) {
+            BoundSubquery subquery = binder.subquery(query.query());
+            List<Expr> operands = operands(operator, left, subquery);
+            return reuse(subquery.row(), row -> compareRows(operator, operands, RowField.all(row)));
+        }
+        return areRows(left, right)
+                ? compareRows(operator, fields(left), fields(right))
+                : apply(operator, binder.bindOperand(left), binder.bindOperand(right));
+    }
+
+    private static boolean areRows(Expression left, Expression right) {
+        return left instanceof RowConstructor && right instanceof RowConstructor;
+    }
+
+    private Call apply(String operator, Expr left, Expr right) {
+        Call result = context.call(operator, List.of(left, right));
+        if (result.type().kind() != TypeKind.BOOLEAN) {
+            throw new TarnException(
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "operator " + operator + " must return type boolean, not type " + result.type());
+        }
+        return result;
+    }
+
+    private List<Call> pairwise(String operator, List<Expr> left, List<Expr> right) {
+        if (left.size() != right.size()) {
+            throw new TarnException(ErrorCode.SYNTAX_ERROR, "unequal number of entries in row expressions");
+        }
+        if (left.isEmpty()) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot compare rows of zero length");
+        }
+        return IntStream.range(0, left.size())
+                .mapToObj(i -> apply(operator, left.get(i), right.get(i)))
+                .toList();
+    }
+
+    private Expr compareRows(String operator, List<Expr> left, List<Expr> right) {
+        List<Call> pairs = pairwise(operator, left, right);
+        if (pairs.size() == 1) {
+            return pairs.get(0);
+        }
+        return switch (operator) {
+            case "=" -> Logical.and(pairs);
+            case "<>" -> Logical.or(pairs);
+            case "<", "<=" -> lexicographic(pairs, Intrinsic.LESS_OR_EQUAL, Intrinsic.LESS);
+            case ">", ">=" -> lexicographic(pairs, Intrinsic.GREATER_OR_EQUAL, Intrinsic.GREATER);
+            default ->
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "row comparison with operator " + operator + " is not supported");
+        };
+    }
+
+    /** Expands {@code (a, b) > (x, y)} to {@code a >= x AND (a > x OR b > y)}, from which scans derive key bounds. */
+    private static Expr lexicographic(List<Call> pairs, Intrinsic inclusive, Intrinsic strict) {
+        BindContext.checkLimit(pairs.size(), BindContext.MAX_DEPTH / 2, "fields in a row comparison");
+        Expr result = pairs.get(pairs.size() - 1);
+        for (int i = pairs.size() - 2; i >= 0; i--) {
+            List<Expr> operands = pairs.get(i).arguments();
+            result = Logical.and(List.of(
+                    Call.of(inclusive, SqlType.BOOLEAN, operands),
+                    Logical.or(List.of(Call.of(strict, SqlType.BOOLEAN, operands), result))));
+        }
+        BindContext.checkLimit(Exprs.size(result), BindContext.MAX_EXPANSION, "terms in a row comparison");
+        return result;
+    }
+
+    Expr notDistinct(Expression left, Expression right) {
+        if (left instanceof NullLiteral || right instanceof NullLiteral) {
+            return Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, binder.bind(left instanceof NullLiteral ? right : left));
+        }
+        List<Call> pairs = areRows(left, right)
+                ? pairwise("=", fields(left), fields(right))
+                : List.of(apply("=", binder.bindOperand(left), binder.bindOperand(right)));
+        return Logical.and(pairs.stream()
+                .map(pair -> Call.of(Intrinsic.IS_NOT_DISTINCT_FROM, SqlType.BOOLEAN, pair.arguments()))
+                .toList());
+    }
+
+    Expr between(Between node) {
+        List<Expr> operand = fields(node.operand());
+        List<Expr> low = fields(node.low());
+        List<Expr> high = fields(node.high());
+        Expr result = node.symmetric()
+                ? Logical.or(List.of(within(operand, low, high), within(operand, high, low)))
+                : within(operand, low, high);
+        BindContext.checkLimit(Exprs.size(result), BindContext.MAX_EXPANSION, "terms in BETWEEN");
+        return result;
+    }
+
+    private Expr within(List<Expr> operand, List<Expr> low, List<Expr> high) {
+        return Logical.and(List.of(compareRows(">=", operand, low), compareRows("<=", operand, high)));
+    }
+
+    Expr in(InList node) {
+        if (node.values().size() == 1) {
+            return compare("=", node.operand(), node.values().get(0));
+        }
+        if (node.values().stream().allMatch(value -> areRows(node.operand(), value))) {
+            return rowIn(node);
+        }
+        List<Expr> all = new ArrayList<>(List.of(binder.bindOperand(node.operand())));
+        all.addAll(binder.bindOperands(node.values()));
+        List<Expr> typed =
+                all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
+        Exprs.types(typed).stream()
+                .distinct()
+                .forEach(type ->
+                        FunctionRegistry.resolve("=", List.of(typed.get(0).type(), type)));
+        if (typed.size() < all.size()) {
+            SqlType common = Coercions.commonType("IN", Exprs.types(all));
+            all.replaceAll(value -> context.coercer().resolveLike(value, common));
+        }
+        return reuse(all.get(0), operand -> new InSet(operand, all.subList(1, all.size())));
+    }
+
+    /** Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} so that an index can be used. */
+    private Expr rowIn(InList node) {
+        List<Expr> operand = fields(node.operand());
+        BindContext.checkLimit(
+                operand.stream().mapToInt(Exprs::size).sum(), MAX_COPIED_NODES, "terms in a row before IN");
+        List<Expr> alternatives = new ArrayList<>();
+        List<Expr> leading = new ArrayList<>();
+        for (Expression value : node.values()) {
+            List<Call> pairs = pairwise("=", operand, fields(value));
+            alternatives.add(Logical.and(pairs));
+            leading.add(pairs.get(0).arguments().get(1));
+        }
+        boolean searchable = operand.get(0) instanceof ColumnRef
+                && leading.stream().allMatch(value -> value instanceof Literal || value instanceof ParameterRef);
+        return searchable
+                ? Logical.and(List.of(new InSet(operand.get(0), leading), Logical.or(alternatives)))
+                : Logical.or(alternatives);
+    }
+
+    Expr quantified(String operator, Expression left, Quantifier quantifier, Query query) {
+        BoundSubquery subquery = binder.subquery(query);
+        List<Expr> operands = operands(operator, left, subquery);
+        return quantify(quantifier, test(operator, operands, types(subquery)), test -> subquery.any(operands, test));
+    }
+
+    Expr quantified(ArrayComparison node) {
+        Expr left = binder.bindOperand(node.left());
+        Expr right = binder.bindOperand(node.array());
+        if (!Coercer.isUnknown(right) && right.type().kind() != TypeKind.ARRAY) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires array on right side");
+        }
+        SqlType element =
+                Coercer.isUnknown(right) ? SqlType.UNKNOWN : right.type().element();
+        List<SqlType> types = FunctionRegistry.resolve(node.operator(), List.of(left.type(), element))
+                .argumentTypes();
+        Expr operand = context.coercer().resolveLike(left, types.get(0));
+        Expr array = context.coercer().resolveLike(right, SqlType.array(types.get(1)));
+        return quantify(
+                node.quantifier(),
+                test(node.operator(), List.of(operand), List.of(array.type().element())),
+                test -> new AnyElement(operand, array, test));
+    }
+
+    /** Expresses ALL as "not ANY of the opposite test". */
+    private static Expr quantify(Quantifier quantifier, Expr test, UnaryOperator<Expr> any) {
+        return quantifier == Quantifier.ANY ? any.apply(test) : Exprs.not(any.apply(Exprs.not(test)));
+    }
+
+    private static List<SqlType> types(BoundSubquery subquery) {
+        return subquery.columns().stream().map(ResultColumn::type).toList();
+    }
+
+    /** Binds the left side of a comparison with a subquery. */
+    private List<Expr> operands(String operator, Expression left, BoundSubquery subquery) {
+        List<Expr> fields = new ArrayList<>(fields(left));
+        List<SqlType> columns = types(subquery);
+        if (fields.size() != columns.size()) {
+            throw errorAt(
+                    left,
+                    ErrorCode.SYNTAX_ERROR,
+                    "subquery has too " + (fields.size() < columns.size() ? "many" : "few") + " columns");
+        }
+        for (int i = 0; i < fields.size(); i++) {
+            SqlType type = FunctionRegistry.resolve(
+                            operator, List.of(fields.get(i).type(), columns.get(i)))
+                    .argumentTypes()
+                    .get(0);
+            fields.set(i, context.coercer().resolveLike(fields.get(i), type));
+        }
+        return fields;
+    }
+
+    /** Builds a comparison over a row that holds the operands, followed by a candidate. */
+    private Expr test(String operator, List<Expr> operands, List<SqlType> candidate) {
+        return compareRows(
+                operator, Exprs.columns(Exprs.types(operands), 0), Exprs.columns(candidate, operands.size()));
+    }
+}

@@ -1,0 +1,37 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.planner.expr.Expr;
+
+/** A scope that asks for the query analyzer's scope only if an expression needs it, so that Calcite is loaded late. */
+public record DeferredScope(RowScope row, Supplier<Scope> full) implements Scope {
+    @Override
+    public @Nullable OutputColumn column(QualifiedName name) {
+        return row.column(name);
+    }
+
+    @Override
+    public @Nullable List<OutputColumn> columns(@Nullable QualifiedName relation) {
+        return row.columns(relation);
+    }
+
+    @Override
+    public @Nullable Expr wholeRow(QualifiedName relation) {
+        return row.wholeRow(relation);
+    }
+
+    @Override
+    public @Nullable BoundSubquery subquery(Query query) {
+        return full.get().subquery(query);
+    }
+
+    @Override
+    public @Nullable Expr call(FunctionCall call, CallKind kind) {
+        return full.get().call(call, kind);
+    }
+}

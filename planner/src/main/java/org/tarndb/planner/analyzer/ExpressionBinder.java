@@ -1,0 +1,197 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.planner.analyzer.Scope.BoundSubquery;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The binder that turns syntax-tree expressions into typed expressions, for every kind of statement. It resolves names
+ * in a {@link Scope}, and functions and operators in the {@link FunctionRegistry}. Not thread-safe.
+ */
+public final class ExpressionBinder {
+    private final BindContext context;
+    private final Scope scope;
+    private final String clause;
+    private final Coercer coercer;
+    private final Map<Expression, String> subqueryLabels = new IdentityHashMap<>(2);
+    /** The number of set-returning calls so far, which detects such calls inside conditional constructs. */
+    private int setReturningCalls;
+
+    /** Creates a binder. {@code clause} names the place of the expressions in errors, such as "WHERE". */
+    public ExpressionBinder(BindContext context, Scope scope, String clause) {
+        this.context = context;
+        this.scope = scope;
+        this.clause = clause;
+        this.coercer = context.coercer();
+    }
+
+    /** Binds an expression. An untyped literal or parameter becomes text. */
+    public Expr bind(Expression node) {
+        return coercer.resolve(bindOperand(node));
+    }
+
+    /** Binds an expression that must be convertible to a type by an assignment cast. */
+    public Expr bind(Expression node, SqlType type) {
+        return coercer.require(bindOperand(node), type, clause, node);
+    }
+
+    public Expr bindCondition(Expression node) {
+        return bind(node, SqlType.BOOLEAN);
+    }
+
+    /** Binds a value, or DEFAULT, that is stored in a column. The writer must still convert it to the column's type. */
+    public Expr bindAssigned(Expression node, ColumnDef target) {
+        return node instanceof DefaultValue
+                ? DefaultBinder.bind(target, context)
+                : coercer.assign(bindOperand(node), target, node);
+    }
+
+    /** Binds an expression. A literal or parameter may remain untyped, so the caller must pass it to {@link Coercer}. */
+    public Expr bindOperand(Expression node) {
+        context.enter();
+        try {
+            return node.accept(new NodeBinder(this, context));
+        } catch (TarnException e) {
+            throw StatementErrors.locate(node, e);
+        } finally {
+            context.exit();
+        }
+    }
+
+    public List<Expr> bindOperands(List<Expression> nodes) {
+        List<Expr> operands = new ArrayList<>();
+        for (Expression node : nodes) {
+            operands.add(bindOperand(node));
+        }
+        return operands;
+    }
+
+    /** Binds a select list or a RETURNING clause, expanding {@code *}. */
+    public List<OutputColumn> bindSelectList(List<SelectItem> items) {
+        return bindSelectList(items, List.of()).stream()
+                .map(column -> column.withExpr(coercer.resolve(column.expr())))
+                .toList();
+    }
+
+    /** Binds a select list whose items may be stored in columns. Items without a target may remain untyped. */
+    public List<OutputColumn> bindSelectList(List<SelectItem> items, List<@Nullable ColumnDef> targets) {
+        List<OutputColumn> columns = new ArrayList<>();
+        for (SelectItem item : items) {
+            if (item instanceof SelectItem.SelectExpression selected) {
+                OutputColumn column = bindItem(
+                        selected.expression(), columns.size() < targets.size() ? targets.get(columns.size()) : null);
+                columns.add(
+                        selected.alias() == null
+                                ? column
+                                : column.withLabel(selected.alias().text()));
+            } else {
+                columns.addAll(expand(((SelectItem.AllColumns) item).qualifier(), item));
+            }
+            BindContext.checkLimit(columns.size(), BindContext.MAX_COLUMNS, "columns in a select list");
+        }
+        return columns;
+    }
+
+    private OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
+        if (target != null) {
+            return OutputColumn.of(target.name(), bindAssigned(node, target));
+        }
+        if (node instanceof ColumnReference reference) {
+            return column(reference.name());
+        }
+        Expr value = bindOperand(node);
+        return OutputColumn.of(ColumnLabels.of(node, subqueryLabels), value);
+    }
+
+    List<OutputColumn> expand(@Nullable QualifiedName relation, Node node) {
+        List<OutputColumn> columns = scope.columns(relation);
+        if (columns == null) {
+            throw relation == null
+                    ? errorAt(node, ErrorCode.SYNTAX_ERROR, "SELECT * with no tables specified is not valid")
+                    : missingTable(relation);
+        }
+        columns.forEach(column -> context.references().add(column.column()));
+        return columns;
+    }
+
+    OutputColumn column(QualifiedName name) {
+        OutputColumn column = scope.column(name);
+        if (column != null) {
+            context.references().add(column.column());
+            return column;
+        }
+        if (scope.columns(name) != null) {
+            return OutputColumn.of(name.last().text(), wholeRow(name));
+        }
+        QualifiedName qualifier = name.qualifier();
+        throw qualifier == null
+                ? RowScope.undefinedColumn(name, Objects.requireNonNullElse(scope.columns(null), List.of()))
+                : missingTable(qualifier);
+    }
+
+    Expr wholeRow(QualifiedName relation) {
+        expand(relation, relation);
+        return Objects.requireNonNull(scope.wholeRow(relation));
+    }
+
+    private static TarnException missingTable(QualifiedName name) {
+        return errorAt(name, ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"");
+    }
+
+    BoundSubquery subquery(Query query) {
+        BoundSubquery subquery = scope.subquery(query);
+        if (subquery == null) {
+            throw errorAt(query, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + clause);
+        }
+        return subquery;
+    }
+
+    /** Analyzes the subquery of an expression that needs exactly one column. */
+    BoundSubquery singleColumnSubquery(Query query, Expression node) {
+        BoundSubquery subquery = subquery(query);
+        if (subquery.columns().size() != 1) {
+            throw errorAt(node, ErrorCode.SYNTAX_ERROR, "subquery must return only one column");
+        }
+        subqueryLabels.put(node, subquery.columns().get(0).label());
+        return subquery;
+    }
+
+    Expr nonScalarCall(FunctionCall node, CallKind kind) {
+        Expr result = scope.call(node, kind);
+        if (result == null) {
+            throw kind.notAllowedIn(clause, node);
+        }
+        setReturningCalls += kind == CallKind.SET_RETURNING ? 1 : 0;
+        return result;
+    }
+
+    /** Binds an operand that is evaluated only for some rows, and therefore cannot return a set. */
+    Expr bindConditional(Expression node, String construct) {
+        int before = setReturningCalls;
+        Expr operand = bindOperand(node);
+        if (setReturningCalls != before) {
+            throw CallKind.SET_RETURNING.notAllowedIn(construct, node);
+        }
+        return operand;
+    }
+}

@@ -1,0 +1,117 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ToIntFunction;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.exec.modify.LockRows;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
+
+/** The resolution of FOR UPDATE and FOR SHARE. Only base tables can be locked. */
+public final class LockClauses {
+    /** The wait policies, strictest first. PostgreSQL also prefers NOWAIT to SKIP LOCKED. */
+    private static final List<WaitPolicy> STRICTNESS =
+            List.of(WaitPolicy.NOWAIT, WaitPolicy.SKIP_LOCKED, WaitPolicy.WAIT, WaitPolicy.UNSPECIFIED);
+
+    private LockClauses() {}
+
+    /**
+     * Returns the tables to lock, in clause order and then in FROM order.
+     *
+     * @param input adds a column of {@code row} to the input of the locking node and returns its index there
+     */
+    public static List<LockRows.Target> resolve(
+            List<LockClause> clauses, RowScope row, BindContext context, ToIntFunction<Expr> input) {
+        Map<Relation, List<LockClause>> byTable = new LinkedHashMap<>();
+        for (LockClause clause : clauses) {
+            context.recordLocking();
+            for (Relation relation : relations(clause, row)) {
+                byTable.computeIfAbsent(relation, unused -> new ArrayList<>()).add(clause);
+            }
+        }
+        List<LockRows.Target> targets = new ArrayList<>();
+        ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "WAIT");
+        byTable.forEach((relation, locks) -> {
+            LockClause strictest =
+                    Collections.min(locks, Comparator.comparingInt(lock -> STRICTNESS.indexOf(lock.policy())));
+            boolean exclusive = locks.stream().anyMatch(lock -> lock.strength() == LockClause.Strength.UPDATE);
+            Expression seconds = strictest.waitSeconds();
+            TableDef table = table(relation, strictest);
+            targets.add(new LockRows.Target(
+                    Objects.requireNonNull(relation.name()),
+                    table,
+                    input.applyAsInt(relation.hidden().get(0)),
+                    input.applyAsInt(relation.hidden().get(1)),
+                    exclusive ? LockMode.EXCLUSIVE : LockMode.SHARED,
+                    strictest.policy(),
+                    seconds == null ? null : ExprCompiler.compile(binder.bind(seconds, SqlType.DOUBLE))));
+        });
+        return targets;
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED, naming a construct whose rows are not table rows, if there is a locking clause. */
+    public static void rejectWith(List<LockClause> clauses, String construct) {
+        if (!clauses.isEmpty()) {
+            throw StatementErrors.unsupported(
+                    "FOR " + clauses.get(0).strength() + " with " + construct, clauses.get(0));
+        }
+    }
+
+    private static List<Relation> relations(LockClause clause, RowScope row) {
+        if (clause.tables().isEmpty()) {
+            return row.relations().stream()
+                    .filter(relation -> !(relation.source() instanceof TableFunction function)
+                            || SnapshotArguments.isSnapshot(function))
+                    .toList();
+        }
+        List<Relation> relations = new ArrayList<>();
+        for (QualifiedName name : clause.tables()) {
+            Relation relation = name.isSimple() ? row.relation(name) : null;
+            if (relation == null) {
+                throw errorAt(
+                                name,
+                                ErrorCode.UNDEFINED_TABLE,
+                                "table \"" + name + "\" in locking clause not found in FROM clause")
+                        .withHint("Use the unqualified name or alias that the table has in FROM.");
+            }
+            relations.add(relation);
+        }
+        return relations;
+    }
+
+    private static TableDef table(Relation relation, LockClause clause) {
+        Node source = Objects.requireNonNull(relation.source());
+        if (Catalog.INFORMATION_SCHEMA.equals(relation.schema())) {
+            throw errorAt(
+                    source, ErrorCode.WRONG_OBJECT_TYPE, "cannot lock rows in system view \"" + relation.name() + "\"");
+        }
+        if (relation.table() == null) {
+            throw StatementErrors.unsupported("FOR " + clause.strength() + " of a subquery, view or function", source)
+                    .withHint("Use OF to list the tables to lock.");
+        }
+        if (source instanceof NamedTable named && named.asOf() != null) {
+            throw StatementErrors.unsupported("FOR " + clause.strength() + " of a table AS OF an earlier time", source);
+        }
+        return relation.table();
+    }
+}

@@ -1,0 +1,420 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.ArrayComparison;
+import org.tarndb.parser.ast.expression.ArrayConstructor;
+import org.tarndb.parser.ast.expression.ArraySubquery;
+import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.CaseExpression;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Comparison;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.Exists;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.ExpressionVisitor;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.InList;
+import org.tarndb.parser.ast.expression.InQuery;
+import org.tarndb.parser.ast.expression.IsDistinctFrom;
+import org.tarndb.parser.ast.expression.IsNull;
+import org.tarndb.parser.ast.expression.IsTruth;
+import org.tarndb.parser.ast.expression.Like;
+import org.tarndb.parser.ast.expression.Literal.BinaryLiteral;
+import org.tarndb.parser.ast.expression.Literal.BooleanLiteral;
+import org.tarndb.parser.ast.expression.Literal.ExactNumber;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
+import org.tarndb.parser.ast.expression.LogicalExpression;
+import org.tarndb.parser.ast.expression.LogicalExpression.LogicalOperator;
+import org.tarndb.parser.ast.expression.NamedArgument;
+import org.tarndb.parser.ast.expression.Not;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.QuantifiedComparison;
+import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.expression.SpecialValue;
+import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The binding rule for each kind of expression. Comparisons are delegated to {@link ComparisonBinder}. */
+final class NodeBinder implements ExpressionVisitor<Expr> {
+    /** Functions whose first argument is a unit that may be written without quotes. */
+    private static final Set<String> UNIT_FIRST = Set.of("timestampadd", "timestampdiff");
+
+    private final ExpressionBinder binder;
+    private final BindContext context;
+    private final Coercer coercer;
+    private final ComparisonBinder comparisons;
+
+    NodeBinder(ExpressionBinder binder, BindContext context) {
+        this.binder = binder;
+        this.context = context;
+        this.coercer = context.coercer();
+        this.comparisons = new ComparisonBinder(binder, context);
+    }
+
+    private Expr call(String name, Expression... operands) {
+        return context.call(name, binder.bindOperands(List.of(operands)));
+    }
+
+    private Expr condition(Expression node, String construct) {
+        return coercer.require(binder.bindOperand(node), SqlType.BOOLEAN, construct, node);
+    }
+
+    private static Expr negateIf(boolean negated, Expr condition) {
+        return negated ? Exprs.not(condition) : condition;
+    }
+
+    @Override
+    public Expr visitLiteral(org.tarndb.parser.ast.expression.Literal node) {
+        if (node instanceof BooleanLiteral literal) {
+            return literal.value() ? Literal.TRUE : Literal.FALSE;
+        }
+        if (node instanceof ExactNumber literal) {
+            return number(literal);
+        }
+        if (node instanceof BinaryLiteral literal) {
+            return new Literal(SqlType.BYTEA, literal.value());
+        }
+        return new Literal(SqlType.UNKNOWN, node instanceof StringLiteral literal ? literal.value() : null);
+    }
+
+    private static Expr number(ExactNumber literal) {
+        int bits = literal.integer() ? literal.value().toBigInteger().bitLength() : Long.SIZE;
+        return bits < Long.SIZE
+                ? new Literal(
+                        bits < Integer.SIZE ? SqlType.INTEGER : SqlType.BIGINT,
+                        literal.value().longValue())
+                : new Literal(SqlType.NUMERIC, Numbers.round(literal.value(), SqlType.NUMERIC));
+    }
+
+    @Override
+    public Expr visitParameter(Parameter node) {
+        return context.parameter(node);
+    }
+
+    @Override
+    public Expr visitColumnReference(ColumnReference node) {
+        return binder.column(node.name()).expr();
+    }
+
+    @Override
+    public Expr visitWholeRow(WholeRow node) {
+        return binder.wholeRow(node.table());
+    }
+
+    @Override
+    public Expr visitDefaultValue(DefaultValue node) {
+        throw errorAt(node, ErrorCode.SYNTAX_ERROR, "DEFAULT is not allowed in this context");
+    }
+
+    @Override
+    public Expr visitSpecialValue(SpecialValue node) {
+        Expr value = call(node.kind().name().toLowerCase(Locale.ROOT));
+        Integer precision = node.precision();
+        return precision == null
+                ? value
+                : coercer.coerce(
+                        value,
+                        Objects.requireNonNull(BuiltinTypes.find(value.type().shortName(), List.of(precision))));
+    }
+
+    @Override
+    public Expr visitUnaryExpression(UnaryExpression node) {
+        return call(node.operator(), node.operand());
+    }
+
+    @Override
+    public Expr visitBinaryExpression(BinaryExpression node) {
+        return call(node.operator(), node.left(), node.right());
+    }
+
+    @Override
+    public Expr visitCast(Cast node) {
+        SqlType type = context.type(node.type());
+        if (node.operand() instanceof ArrayConstructor array && type.kind() == TypeKind.ARRAY) {
+            List<Expr> elements = binder.bindOperands(array.values()).stream()
+                    .map(element -> element.type().kind() == TypeKind.ARRAY ? element : cast(element, type.element()))
+                    .toList();
+            return elements.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", elements), type);
+        }
+        return cast(binder.bindOperand(node.operand()), type);
+    }
+
+    private Expr cast(Expr operand, SqlType type) {
+        if (!Coercions.isAllowed(operand.type(), type, Coercions.Context.EXPLICIT)) {
+            throw Casts.cannotCast(operand.type(), type);
+        }
+        return coercer.coerce(operand, type);
+    }
+
+    @Override
+    public Expr visitFunctionCall(FunctionCall node) {
+        CallKind kind = CallKind.of(node);
+        if (kind != null) {
+            return binder.nonScalarCall(node, kind);
+        }
+        String name = context.functionName(node);
+        Expr result = name.equals("coalesce") && !node.arguments().isEmpty() ? coalesce(node) : scalarCall(name, node);
+        CallKind.rejectAggregateClauses(node);
+        return result;
+    }
+
+    private Expr scalarCall(String function, FunctionCall node) {
+        List<Expression> arguments = new ArrayList<>(node.arguments());
+        if (UNIT_FIRST.contains(function) && !arguments.isEmpty() && arguments.get(0) instanceof ColumnReference unit) {
+            arguments.set(0, new StringLiteral(unit.name().toString(), unit.position()));
+        }
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < arguments.size(); i++) {
+            if (arguments.get(i) instanceof NamedArgument named) {
+                names.add(named.name().text());
+                arguments.set(i, named.value());
+            }
+        }
+        List<Expr> bound = binder.bindOperands(arguments);
+        return context.call(context.resolve(function, bound, names), bound);
+    }
+
+    private Expr coalesce(FunctionCall node) {
+        List<Expr> operands = new ArrayList<>();
+        for (Expression argument : node.arguments()) {
+            operands.add(binder.bindConditional(argument, "COALESCE"));
+        }
+        List<Expr> unified = coercer.unify("COALESCE", operands);
+        return new Coalesce(unified, unified.get(0).type());
+    }
+
+    @Override
+    public Expr visitCaseExpression(CaseExpression node) {
+        if (node.operand() == null) {
+            return choose(node, null);
+        }
+        Expr operand = coercer.resolve(binder.bindConditional(node.operand(), "CASE"));
+        return ComparisonBinder.reuse(operand, value -> choose(node, value));
+    }
+
+    private Expr choose(CaseExpression node, @Nullable Expr operand) {
+        List<Expr> conditions = new ArrayList<>();
+        List<Expr> results = new ArrayList<>();
+        for (CaseExpression.WhenClause branch : node.branches()) {
+            Expr when = binder.bindConditional(branch.when(), "CASE");
+            conditions.add(
+                    operand == null
+                            ? coercer.require(when, SqlType.BOOLEAN, "CASE/WHEN", branch.when())
+                            : context.call("=", List.of(operand, when)));
+            results.add(binder.bindConditional(branch.then(), "CASE"));
+        }
+        // PostgreSQL considers the type of ELSE first.
+        results.add(
+                0,
+                node.otherwise() == null
+                        ? Literal.ofNull(SqlType.UNKNOWN)
+                        : binder.bindConditional(node.otherwise(), "CASE"));
+        List<Expr> unified = coercer.unify("CASE", results);
+        List<Case.When> branches = IntStream.range(0, conditions.size())
+                .mapToObj(i -> new Case.When(conditions.get(i), unified.get(i + 1)))
+                .toList();
+        return new Case(branches, unified.get(0), unified.get(0).type());
+    }
+
+    @Override
+    public Expr visitLogicalExpression(LogicalExpression node) {
+        List<Expr> operands = new ArrayList<>();
+        for (Expression operand : node.operands()) {
+            operands.add(condition(operand, node.operator().name()));
+        }
+        return node.operator() == LogicalOperator.AND ? Logical.and(operands) : Logical.or(operands);
+    }
+
+    @Override
+    public Expr visitNot(Not node) {
+        return Exprs.not(condition(node.operand(), "NOT"));
+    }
+
+    @Override
+    public Expr visitIsTruth(IsTruth node) {
+        Intrinsic test = switch (node.value()) {
+            case TRUE -> Intrinsic.IS_TRUE;
+            case FALSE -> Intrinsic.IS_FALSE;
+            case UNKNOWN -> Intrinsic.IS_NULL;
+        };
+        return negateIf(
+                node.negated(), Call.of(test, SqlType.BOOLEAN, condition(node.operand(), "IS " + node.value())));
+    }
+
+    @Override
+    public Expr visitIsNull(IsNull node) {
+        Expr operand = binder.bind(node.operand());
+        Intrinsic test = node.negated() ? Intrinsic.IS_NOT_NULL : Intrinsic.IS_NULL;
+        if (operand.type().kind() != TypeKind.ROW) {
+            return Call.of(test, SqlType.BOOLEAN, operand);
+        }
+        // A row is tested field by field, so its two tests are not opposites.
+        return ComparisonBinder.reuse(
+                operand,
+                row -> Logical.and(RowField.all(row).stream()
+                        .map(field -> Call.of(test, SqlType.BOOLEAN, field))
+                        .toList()));
+    }
+
+    @Override
+    public Expr visitLike(Like node) {
+        Expr operand = binder.bindOperand(node.operand());
+        Expr pattern = node.escape() == null
+                ? binder.bindOperand(node.pattern())
+                : call("like_escape", node.pattern(), node.escape());
+        return negateIf(node.negated(), context.call(node.ignoreCase() ? "~~*" : "~~", List.of(operand, pattern)));
+    }
+
+    @Override
+    public Expr visitComparison(Comparison node) {
+        return comparisons.compare(node.operator().symbol(), node.left(), node.right());
+    }
+
+    @Override
+    public Expr visitIsDistinctFrom(IsDistinctFrom node) {
+        return negateIf(!node.negated(), comparisons.notDistinct(node.left(), node.right()));
+    }
+
+    @Override
+    public Expr visitBetween(Between node) {
+        return negateIf(node.negated(), comparisons.between(node));
+    }
+
+    @Override
+    public Expr visitInList(InList node) {
+        return negateIf(node.negated(), comparisons.in(node));
+    }
+
+    @Override
+    public Expr visitInQuery(InQuery node) {
+        return negateIf(node.negated(), comparisons.quantified("=", node.operand(), Quantifier.ANY, node.query()));
+    }
+
+    @Override
+    public Expr visitQuantifiedComparison(QuantifiedComparison node) {
+        return comparisons.quantified(node.operator(), node.left(), node.quantifier(), node.query());
+    }
+
+    @Override
+    public Expr visitArrayComparison(ArrayComparison node) {
+        return comparisons.quantified(node);
+    }
+
+    @Override
+    public Expr visitExists(Exists node) {
+        return binder.subquery(node.query()).exists();
+    }
+
+    @Override
+    public Expr visitScalarSubquery(ScalarSubquery node) {
+        return binder.singleColumnSubquery(node.query(), node).scalar();
+    }
+
+    @Override
+    public Expr visitArraySubquery(ArraySubquery node) {
+        return binder.singleColumnSubquery(node.query(), node).array();
+    }
+
+    @Override
+    public Expr visitArrayConstructor(ArrayConstructor node) {
+        if (node.values().isEmpty()) {
+            throw errorAt(node, ErrorCode.INDETERMINATE_DATATYPE, "cannot determine type of empty array")
+                    .withHint("Cast it to the desired type, as in ARRAY[]::integer[].");
+        }
+        return context.call("array", coercer.unify("ARRAY", binder.bindOperands(node.values())));
+    }
+
+    @Override
+    public Expr visitSubscript(Subscript node) {
+        Expr operand = subscripted(node.operand());
+        return context.call(
+                "[]",
+                List.of(
+                        operand,
+                        operand.type().kind() == TypeKind.ARRAY
+                                ? index(node.index(), 0)
+                                : binder.bindOperand(node.index())));
+    }
+
+    @Override
+    public Expr visitSlice(Slice node) {
+        return context.call(
+                "[:]",
+                List.of(subscripted(node.operand()), index(node.lower(), 1), index(node.upper(), Integer.MAX_VALUE)));
+    }
+
+    private Expr subscripted(Expression node) {
+        Expr operand = binder.bind(node);
+        if (operand.type().kind() != TypeKind.ARRAY && operand.type().kind() != TypeKind.JSONB) {
+            throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot subscript type " + operand.type());
+        }
+        return operand;
+    }
+
+    private Expr index(@Nullable Expression node, long defaultValue) {
+        return node == null
+                ? new Literal(SqlType.INTEGER, defaultValue)
+                : coercer.require(binder.bindOperand(node), SqlType.INTEGER, "array subscript", node);
+    }
+
+    @Override
+    public Expr visitRowConstructor(RowConstructor node) {
+        List<OutputColumn> fields = new ArrayList<>();
+        for (Expr field : comparisons.fields(node)) {
+            fields.add(OutputColumn.of("f" + (fields.size() + 1), coercer.resolve(field)));
+        }
+        return RowScope.rowOf(fields);
+    }
+
+    @Override
+    public Expr visitFieldSelection(FieldSelection node) {
+        Expr row = binder.bind(node.operand());
+        if (row.type().kind() != TypeKind.ROW) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
+        }
+        int index = row.type().fields().stream()
+                .map(SqlType.Field::name)
+                .toList()
+                .indexOf(node.field().text());
+        if (index < 0) {
+            throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
+        }
+        return RowField.all(row).get(index);
+    }
+
+    @Override
+    public Expr visitNamedArgument(NamedArgument node) {
+        throw StatementErrors.unsupported("a named argument of this function", node);
+    }
+}

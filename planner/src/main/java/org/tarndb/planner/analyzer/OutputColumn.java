@@ -1,0 +1,54 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+
+/** A named value: an item of a select list, or a column that a FROM clause makes visible. */
+public record OutputColumn(Expr expr, ResultColumn column) {
+    /** Creates a column that does not come from a table. */
+    public static OutputColumn of(String label, Expr expr) {
+        return new OutputColumn(expr, new ResultColumn(label, label, expr.type(), expr.nullable(), null));
+    }
+
+    /** Returns a reference to each column of a row, the first of which has the index {@code offset}. */
+    public static List<OutputColumn> references(List<ResultColumn> columns, int offset) {
+        List<OutputColumn> references = new ArrayList<>();
+        for (ResultColumn column : columns) {
+            references.add(new OutputColumn(
+                    new ColumnRef(offset + references.size(), column.type(), column.nullable()), column));
+        }
+        return references;
+    }
+
+    public static List<Expr> exprs(List<OutputColumn> columns) {
+        return columns.stream().map(OutputColumn::expr).toList();
+    }
+
+    public static List<ResultColumn> columns(List<OutputColumn> columns) {
+        return columns.stream().map(OutputColumn::column).toList();
+    }
+
+    public String label() {
+        return column.label();
+    }
+
+    public OutputColumn withLabel(String label) {
+        return new OutputColumn(
+                expr,
+                new ResultColumn(
+                        label,
+                        column.table() == null ? label : column.name(),
+                        column.type(),
+                        column.nullable(),
+                        column.table()));
+    }
+
+    /** Returns a column with the same name and origin that is computed by another expression. */
+    public OutputColumn withExpr(Expr value) {
+        return new OutputColumn(
+                value, new ResultColumn(label(), column.name(), value.type(), value.nullable(), column.table()));
+    }
+}

@@ -1,0 +1,30 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.storage.catalog.ColumnDef;
+
+/** The planner for the queries and subqueries of one statement. Not thread-safe. */
+public interface QueryPlanner {
+    BindContext context();
+
+    default PlannedQuery plan(Query query) {
+        return plan(query, List.of());
+    }
+
+    /**
+     * Plans a query whose results are stored in table columns.
+     *
+     * @param targets the column that receives each output, as in {@link ExpressionBinder#bindAssigned}; null or missing
+     *     for an output that is not stored
+     */
+    PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets);
+
+    /** Returns a binder that accepts subqueries. Its expressions must be evaluated with an execution context. */
+    ExpressionBinder binder(RowScope scope, String clause);
+
+    /** Makes the WITH clause of a data-modifying statement visible to all later calls. */
+    void with(With with);
+}

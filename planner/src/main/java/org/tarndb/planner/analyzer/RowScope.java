@@ -1,0 +1,279 @@
+package org.tarndb.planner.analyzer;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowValue;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/** The names of the columns of one input row, which is the concatenation of some FROM items. Not thread-safe. */
+public final class RowScope implements Scope {
+    /**
+     * A FROM item.
+     *
+     * @param name the name that qualifies its columns, or null for a subquery without an alias
+     * @param schema the schema that may qualify the name, or null
+     * @param table the definition of a base table, otherwise null
+     * @param source the item's syntax, or null outside a query
+     * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
+     *     constant. They are NULL only if an outer join found no row.
+     */
+    public record Relation(
+            @Nullable String name,
+            @Nullable String schema,
+            @Nullable TableDef table,
+            @Nullable TableReference source,
+            List<OutputColumn> columns,
+            List<Expr> hidden) {
+        private boolean matches(QualifiedName qualifier) {
+            QualifiedName prefix = qualifier.qualifier();
+            return qualifier.last().text().equals(name)
+                    && (prefix == null || prefix.last().text().equals(schema));
+        }
+
+        private boolean conflictsWith(Relation other) {
+            return name != null
+                    && name.equals(other.name)
+                    && (schema == null || other.schema == null || schema.equals(other.schema));
+        }
+    }
+
+    private final List<Relation> relations = new ArrayList<>();
+    /** The columns that need no qualifier, in the order of {@code *}. */
+    private final List<OutputColumn> visible = new ArrayList<>();
+
+    private int width;
+
+    /** Creates the scope of one table row, in which a column's index is its ordinal. */
+    public static RowScope of(TableDef table, @Nullable Identifier alias) {
+        return new RowScope()
+                .add(
+                        new Relation(
+                                alias == null ? table.name().name() : alias.text(),
+                                alias == null ? table.name().schema() : null,
+                                table,
+                                null,
+                                OutputColumn.references(columnsOf(table), 0),
+                                List.of()),
+                        false);
+    }
+
+    /** Creates the scope of a base table in FROM, including its hidden columns. */
+    public static RowScope of(NamedTable source, TableDef table) {
+        int count = table.columns().size();
+        TableAlias alias = source.alias();
+        return new RowScope()
+                .add(
+                        new Relation(
+                                alias == null
+                                        ? table.name().name()
+                                        : alias.name().text(),
+                                alias == null ? table.name().schema() : null,
+                                table,
+                                source,
+                                rename(
+                                        OutputColumn.references(columnsOf(table), 0),
+                                        alias == null ? List.of() : alias.columns()),
+                                List.of(
+                                        new ColumnRef(count, SqlType.BYTEA, false),
+                                        new ColumnRef(count + 1, SqlType.BYTEA, false))),
+                        false);
+    }
+
+    public static List<ResultColumn> columnsOf(TableDef table) {
+        return table.columns().stream()
+                .map(column ->
+                        new ResultColumn(column.name(), column.name(), column.type(), column.nullable(), table.name()))
+                .toList();
+    }
+
+    /** Applies a list of column aliases, which may be shorter than the list of columns. */
+    public static List<OutputColumn> rename(List<OutputColumn> columns, List<Identifier> aliases) {
+        if (aliases.size() > columns.size()) {
+            throw errorAt(
+                    aliases.get(columns.size()),
+                    ErrorCode.INVALID_COLUMN_REFERENCE,
+                    "table has " + columns.size() + " columns available but " + aliases.size() + " columns specified");
+        }
+        List<OutputColumn> renamed = new ArrayList<>(columns);
+        for (int i = 0; i < aliases.size(); i++) {
+            renamed.set(i, columns.get(i).withLabel(aliases.get(i).text()));
+        }
+        return renamed;
+    }
+
+    /** Appends columns to the row and returns this scope. */
+    public RowScope add(String alias, List<ResultColumn> columns, boolean qualifiedOnly) {
+        return add(
+                new Relation(alias, null, null, null, OutputColumn.references(columns, width), List.of()),
+                qualifiedOnly);
+    }
+
+    /** Appends an item whose column indexes start at the current width, and returns this scope. */
+    public RowScope add(Relation relation, boolean qualifiedOnly) {
+        if (relations.stream().anyMatch(relation::conflictsWith)) {
+            String message = "table name \"" + relation.name + "\" specified more than once";
+            throw relation.source == null
+                    ? new TarnException(ErrorCode.DUPLICATE_ALIAS, message)
+                    : errorAt(relation.source, ErrorCode.DUPLICATE_ALIAS, message);
+        }
+        relations.add(relation);
+        if (!qualifiedOnly) {
+            visible.addAll(relation.columns);
+        }
+        width += relation.columns.size() + relation.hidden.size();
+        return this;
+    }
+
+    /**
+     * Appends one side of a join and returns its unqualified columns at their new indexes.
+     *
+     * @param nullExtended whether the join may produce NULLs in place of a row of this side
+     */
+    public List<OutputColumn> append(RowScope side, boolean nullExtended) {
+        int offset = width;
+        UnaryOperator<Expr> shift = expr -> Exprs.replaceColumns(
+                expr,
+                column -> new ColumnRef(column.index() + offset, column.type(), column.nullable() || nullExtended));
+        UnaryOperator<List<OutputColumn>> shiftAll = columns -> columns.stream()
+                .map(column -> column.withExpr(shift.apply(column.expr())))
+                .toList();
+        for (Relation item : side.relations) {
+            add(
+                    new Relation(
+                            item.name,
+                            item.schema,
+                            item.table,
+                            item.source,
+                            shiftAll.apply(item.columns),
+                            item.hidden.stream().map(shift).toList()),
+                    true);
+        }
+        List<OutputColumn> columns = shiftAll.apply(side.visible);
+        visible.addAll(columns);
+        return columns;
+    }
+
+    /** Replaces the two columns that a USING clause compares with one column at a position of {@code *}. */
+    public void merge(OutputColumn left, OutputColumn right, OutputColumn merged, int position) {
+        visible.remove(left);
+        visible.remove(right);
+        visible.add(position, merged);
+    }
+
+    public int width() {
+        return width;
+    }
+
+    public List<Relation> relations() {
+        return relations;
+    }
+
+    @Override
+    public @Nullable OutputColumn column(QualifiedName name) {
+        QualifiedName qualifier = name.qualifier();
+        if (qualifier == null) {
+            return find(visible, name.last());
+        }
+        Relation relation = relation(qualifier);
+        if (relation == null) {
+            return null;
+        }
+        int hidden = HiddenColumns.NAMES.indexOf(name.last().text());
+        if (hidden >= 0 && hidden < relation.hidden.size()) {
+            return OutputColumn.of(name.last().text(), relation.hidden.get(hidden));
+        }
+        OutputColumn column = find(relation.columns, name.last());
+        if (column == null) {
+            throw undefinedColumn(name, relation.columns);
+        }
+        return column;
+    }
+
+    static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
+        return errorAt(name, ErrorCode.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist")
+                .withHint(SpellingHints.suggest(
+                        name.last().text(),
+                        candidates.stream().map(OutputColumn::label).toList()));
+    }
+
+    /** Returns the column with a label, or null. Throws AMBIGUOUS_COLUMN if there are several. */
+    public static @Nullable OutputColumn find(List<OutputColumn> columns, Identifier name) {
+        OutputColumn found = null;
+        for (OutputColumn column : columns) {
+            if (column.label().equals(name.text())) {
+                if (found != null) {
+                    throw errorAt(name, ErrorCode.AMBIGUOUS_COLUMN, "column reference \"" + name + "\" is ambiguous");
+                }
+                found = column;
+            }
+        }
+        return found;
+    }
+
+    /** Returns the item with a name, or null. */
+    public @Nullable Relation relation(QualifiedName name) {
+        List<Relation> found =
+                relations.stream().filter(relation -> relation.matches(name)).toList();
+        if (found.size() > 1) {
+            throw errorAt(name, ErrorCode.AMBIGUOUS_ALIAS, "table reference \"" + name + "\" is ambiguous");
+        }
+        return found.isEmpty() ? null : found.get(0);
+    }
+
+    @Override
+    public @Nullable List<OutputColumn> columns(@Nullable QualifiedName name) {
+        if (name == null) {
+            return relations.isEmpty() ? null : visible;
+        }
+        Relation relation = relation(name);
+        return relation == null ? null : relation.columns;
+    }
+
+    @Override
+    public @Nullable Expr wholeRow(QualifiedName name) {
+        Relation relation = relation(name);
+        if (relation == null) {
+            return null;
+        }
+        if (relation.source instanceof TableFunction && relation.columns.size() == 1) {
+            return relation.columns.get(0).expr();
+        }
+        Expr row = rowOf(relation.columns);
+        if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {
+            return row;
+        }
+        Expr present = Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, relation.hidden.get(0));
+        return new Case(List.of(new Case.When(present, row)), Literal.ofNull(row.type()), row.type());
+    }
+
+    /** Combines columns into a row value. */
+    public static Expr rowOf(List<OutputColumn> fields) {
+        return new RowValue(
+                fields.stream().map(OutputColumn::expr).toList(),
+                SqlType.row(fields.stream()
+                        .map(field ->
+                                new SqlType.Field(field.label(), field.expr().type()))
+                        .toList()));
+    }
+}

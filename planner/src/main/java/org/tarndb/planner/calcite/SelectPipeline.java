@@ -1,0 +1,209 @@
+package org.tarndb.planner.calcite;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.window.Window;
+import org.tarndb.planner.exec.window.WindowCall;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowValue;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The relational nodes that compute the non-scalar calls of one SELECT. Each step adds nodes and records which of
+ * their columns holds each bound expression.
+ */
+final class SelectPipeline {
+    private final Environment environment;
+    private final QueryCalls calls;
+    private final Map<Expr, Expr> computed = new HashMap<>();
+    private RelNode rel;
+
+    SelectPipeline(Environment environment, QueryCalls calls, RelNode from) {
+        this.environment = environment;
+        this.calls = calls;
+        this.rel = from;
+    }
+
+    RelNode rel() {
+        return rel;
+    }
+
+    /** Rewrites a bound expression to read the current relation. */
+    Expr resolve(Expr expr) {
+        Expr column = computed.get(expr);
+        return column != null
+                ? column
+                : Exprs.mapChildren(expr, child -> child instanceof Literal ? child : resolve(child));
+    }
+
+    void filter(Expr condition) {
+        rel = environment.subqueries().filter(rel, resolve(condition));
+    }
+
+    private void setColumn(Expr expr, int index, boolean nullable) {
+        computed.put(expr, new ColumnRef(index, expr.type(), nullable));
+    }
+
+    void aggregate(Grouping grouping) {
+        expandSets(grouping.keys());
+        Projection input = new Projection();
+        List<Integer> keys = input.addAll(grouping.keys());
+        List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
+        List<AggregateCall> aggregates =
+                bound.stream().map(call -> call.toAggregate(input::add)).toList();
+        rel = environment
+                .subqueries()
+                .project(rel, input.expressions().stream().map(this::resolve).toList());
+        boolean plain = grouping.sets().size() == 1;
+        rel = plain
+                ? Rels.aggregate(rel, ImmutableBitSet.of(keys), aggregates)
+                : groupingSets(grouping, keys, aggregates);
+        computed.clear();
+        for (int key : keys) {
+            setColumn(
+                    grouping.keys().get(key),
+                    key,
+                    !plain || grouping.keys().get(key).nullable());
+        }
+        for (int i = 0; i < bound.size(); i++) {
+            setColumn(calls.add(bound.get(i)), keys.size() + i, bound.get(i).nullable());
+        }
+    }
+
+    /** Builds a node of our own, because Calcite's aggregation cannot hold repeated grouping sets. */
+    private RelNode groupingSets(Grouping grouping, List<Integer> keys, List<AggregateCall> aggregates) {
+        List<SqlType> types = new ArrayList<>(Exprs.types(grouping.keys()));
+        aggregates.forEach(call -> types.add(call.type()));
+        List<List<Integer>> sets =
+                grouping.sets().stream().map(ImmutableBitSet::toList).toList();
+        return OperatorRel.blocking(
+                rel,
+                types,
+                List.of(),
+                input -> new Aggregate(input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows())));
+    }
+
+    /** Drops the FROM columns that no expression uses, so that windows do not buffer them. */
+    void retainColumns(List<Expr> exprs) {
+        Projection used = new Projection();
+        exprs.forEach(expr -> Exprs.forEach(expr, part -> {
+            if (part instanceof ColumnRef && calls.callOf(part) == null) {
+                computed.put(part, used.reference(part));
+            }
+        }));
+        rel = Rels.project(rel, used.expressions());
+    }
+
+    /** Adds one window node for each distinct combination of PARTITION BY and ORDER BY. */
+    void computeWindows() {
+        Map<BoundWindow, List<BoundCall>> groups = new LinkedHashMap<>();
+        for (BoundCall call : calls.ofKind(CallKind.WINDOW)) {
+            BoundWindow window = Objects.requireNonNull(call.window());
+            groups.computeIfAbsent(
+                            new BoundWindow(window.partition(), window.order(), BoundWindow.Frame.DEFAULT),
+                            unused -> new ArrayList<>())
+                    .add(call);
+        }
+        groups.forEach(this::computeWindow);
+    }
+
+    private void computeWindow(BoundWindow window, List<BoundCall> bound) {
+        environment.compilation().countRelation();
+        Projection input = new Projection();
+        input.addAll(Rels.columns(rel));
+        ToIntFunction<Expr> columns =
+                expr -> resolve(expr) instanceof ColumnRef column ? column.index() : input.add(resolve(expr));
+        List<Integer> partition =
+                window.partition().stream().map(columns::applyAsInt).toList();
+        List<SortKey> order = OrderKey.toSortKeys(window.order(), columns);
+        List<WindowCall> windowCalls =
+                bound.stream().map(call -> call.toWindowCall(columns)).toList();
+        List<SqlType> types = new ArrayList<>(Exprs.types(input.expressions()));
+        List<Expr> offsets = new ArrayList<>();
+        for (BoundCall call : bound) {
+            setColumn(calls.add(call), types.size(), call.nullable());
+            types.add(call.type());
+            offsets.addAll(Objects.requireNonNull(call.window()).frame().offsets());
+        }
+        rel = OperatorRel.blocking(
+                Rels.project(rel, input.expressions()),
+                types,
+                offsets,
+                plan -> new Window(plan, partition, order, windowCalls));
+    }
+
+    /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */
+    void expandSets(List<Expr> exprs) {
+        Set<BoundCall> pending = pendingSets(exprs);
+        while (!pending.isEmpty()) {
+            List<BoundCall> innermost = pending.stream()
+                    .filter(call -> pendingSets(call.arguments()).isEmpty())
+                    .toList();
+            joinSets(innermost);
+            innermost.forEach(pending::remove);
+        }
+    }
+
+    private Set<BoundCall> pendingSets(List<Expr> exprs) {
+        Set<BoundCall> pending = new LinkedHashSet<>();
+        for (Expr expr : exprs) {
+            if (!computed.containsKey(expr)) {
+                BoundCall call = calls.callOf(expr);
+                pending.addAll(pendingSets(call == null ? Exprs.children(expr) : call.arguments()));
+                if (call != null) {
+                    pending.add(call);
+                }
+            }
+        }
+        return pending;
+    }
+
+    private void joinSets(List<BoundCall> bound) {
+        OuterRow outer = new OuterRow(calls.scope("SELECT"), false);
+        List<FunctionScan.SetCall> scans = new ArrayList<>();
+        int offset = Rels.width(rel);
+        for (BoundCall call : bound) {
+            List<Expr> arguments = call.arguments().stream()
+                    .map(this::resolve)
+                    .map(argument -> Exprs.usesColumns(argument) || Exprs.isVolatile(argument)
+                            ? outer.capture(argument)
+                            : argument)
+                    .toList();
+            scans.add(new FunctionScan.SetCall(call.overload(), arguments));
+            List<Expr> results = Exprs.columns(
+                    call.overload().columns().stream()
+                            .map(ResolvedCall.Column::type)
+                            .toList(),
+                    offset);
+            computed.put(calls.add(call), results.size() == 1 ? results.get(0) : new RowValue(results, call.type()));
+            offset += results.size();
+        }
+        if (outer.values().isEmpty()) {
+            // A correlated join streams the function's rows in order, whereas a cross join would buffer them.
+            outer.capture(Literal.TRUE);
+        }
+        rel = outer.join(rel, TableFunctionAnalyzer.scan(rel.getCluster(), scans, false), JoinRelType.INNER);
+    }
+}

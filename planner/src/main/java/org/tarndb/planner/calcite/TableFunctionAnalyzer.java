@@ -1,0 +1,105 @@
+package org.tarndb.planner.calcite;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.RelNode;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SnapshotArguments;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.calcite.schema.SnapshotRelation;
+import org.tarndb.planner.exec.SnapshotSource;
+import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.snapshot.SnapshotTable;
+
+/** The analyzer for a function call in FROM: {@code snapshot(...)}, a set-returning function or a scalar function. */
+record TableFunctionAnalyzer(Environment environment, TableFunction node) {
+    private static final String CLAUSE = "functions in FROM";
+
+    AnalyzedQuery analyze() {
+        if (SnapshotArguments.isSnapshot(node)) {
+            return snapshot();
+        }
+        return CallKind.of(call(node.arguments())) == CallKind.SET_RETURNING ? setReturning() : scalar();
+    }
+
+    private FunctionCall call(List<Expression> arguments) {
+        return new FunctionCall(
+                node.name(),
+                arguments,
+                false,
+                false,
+                List.of(),
+                List.of(),
+                null,
+                FunctionCall.NullTreatment.UNSPECIFIED,
+                null,
+                node.position());
+    }
+
+    private String alias() {
+        return FromItem.alias(node.alias(), node.name()).name().text();
+    }
+
+    private AnalyzedQuery snapshot() {
+        SnapshotSource source = SnapshotArguments.source(node);
+        SnapshotTable table = environment.compilation().sources().versions().tableSnapshot(source);
+        return AnalyzedQuery.of(
+                environment.compilation().scan(new SnapshotRelation(source, table)),
+                table.columns().stream()
+                        .map(column -> new ResultColumn(
+                                column.name(), column.name(), column.type(), column.isNullable(), null))
+                        .toList());
+    }
+
+    private AnalyzedQuery scalar() {
+        List<OutputColumn> columns = new ArrayList<>();
+        columns.add(OutputColumn.of(
+                alias(), environment.binder(new RowScope(), CLAUSE).bind(call(node.arguments()))));
+        if (node.withOrdinality()) {
+            columns.add(OutputColumn.of("ordinality", new Literal(SqlType.BIGINT, 1L)));
+        }
+        return AnalyzedQuery.of(
+                environment.compilation().values(List.of(OutputColumn.exprs(columns))), OutputColumn.columns(columns));
+    }
+
+    private AnalyzedQuery setReturning() {
+        String name = node.name().toString();
+        // unnest(a, b) expands several arrays side by side.
+        boolean zipped = name.equals("unnest") && node.arguments().size() > 1;
+        List<FunctionCall> nodes = zipped
+                ? node.arguments().stream().map(array -> call(List.of(array))).toList()
+                : List.of(call(node.arguments()));
+        CallBinder binder = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE));
+        List<FunctionScan.SetCall> calls = new ArrayList<>();
+        List<ResultColumn> columns = new ArrayList<>();
+        for (FunctionCall call : nodes) {
+            BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
+            calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
+            for (ResolvedCall.Column column : bound.overload().columns()) {
+                columns.add(ResultColumn.of(
+                        !zipped && column.name().equals(name) ? alias() : column.name(), column.type()));
+            }
+        }
+        if (node.withOrdinality()) {
+            columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
+        }
+        return AnalyzedQuery.of(scan(environment.compilation().cluster(), calls, node.withOrdinality()), columns);
+    }
+
+    static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality) {
+        return OperatorRel.leaf(
+                cluster,
+                FunctionScan.of(calls, ordinality),
+                calls.stream().flatMap(call -> call.arguments().stream()).toList());
+    }
+}

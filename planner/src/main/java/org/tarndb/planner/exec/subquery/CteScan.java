@@ -1,0 +1,79 @@
+package org.tarndb.planner.exec.subquery;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.type.SqlType;
+
+/** A scan of a materialized common table expression. Its query runs once, and only as far as some scan has read. */
+public record CteScan(SubPlan query) implements Plan {
+    @Override
+    public List<SqlType> outputTypes() {
+        return query.outputTypes();
+    }
+
+    @Override
+    public String describe() {
+        return "CteScan " + query.name();
+    }
+
+    @Override
+    public double estimatedRows() {
+        return query.estimatedRows();
+    }
+
+    @Override
+    public Operator createOperator(ExecutionContext context) {
+        return new Operator() {
+            private int nextRow;
+
+            @Override
+            public @Nullable Batch next() {
+                context.cancellation().throwIfCancelled();
+                Batch batch = context.shared(query, Spool.class, () -> new Spool(query, context))
+                        .read(nextRow);
+                nextRow += batch == null ? 0 : batch.size();
+                return batch;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    /** The rows that the query has produced so far. */
+    private static final class Spool {
+        private final Operator source;
+        private final RowBuffer rows;
+        private boolean exhausted;
+
+        Spool(Plan query, ExecutionContext context) {
+            source = query.open(context);
+            rows = new RowBuffer(query.outputTypes(), context.memory(), "CteScan");
+            context.onCloseShared(source::close);
+            context.onCloseShared(rows::close);
+        }
+
+        @Nullable
+        Batch read(int from) {
+            if (from == rows.size() && !exhausted) {
+                Batch batch = source.next();
+                if (batch == null) {
+                    exhausted = true;
+                    source.close();
+                } else {
+                    rows.append(batch);
+                }
+            }
+            int count = Math.min(Batch.CAPACITY, rows.size() - from);
+            return count == 0
+                    ? null
+                    : rows.batch(IntStream.range(from, from + count).toArray(), 0, count);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package org.tarndb.planner.expr;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Volatility;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * A subquery, in the form of a function of the outer values that it uses. Because those values are ordinary child
+ * expressions, rewrites of the outer query never need to look inside the subquery.
+ *
+ * @param children the outer values, followed by the left operands of IN or ANY
+ */
+public record Subquery(Body body, List<Expr> children, SqlType type, Volatility volatility) implements CompositeExpr {
+    /** The executable query. */
+    public interface Body {
+        /** Returns the result for one row of values of the children. */
+        @Nullable
+        Object evaluate(@Nullable Object[] values, EvaluationContext context);
+
+        /** Returns whether the query also depends on outer rows through a common table expression. */
+        boolean hasHiddenInputs();
+    }
+
+    public Subquery {
+        children = List.copyOf(children);
+    }
+
+    @Override
+    public Expr withChildren(List<Expr> values) {
+        return new Subquery(body, values, type, volatility);
+    }
+
+    @Override
+    public CompiledExpr compile() {
+        return new RowWiseEvaluator(this, body::evaluate);
+    }
+
+    @Override
+    public String toString() {
+        return body + children.stream().map(Expr::toString).collect(Collectors.joining(", ", "(", ")"));
+    }
+}
