@@ -101,7 +101,7 @@ SELECT kind, stddev_pop(hours), var_pop(hours), stddev_samp(hours), var_samp(hou
 SELECT sum(weight), avg(weight) FROM task
 SELECT every(active), any_value(1) FROM emp
 SELECT d.name, count(e.id) FROM dept d LEFT JOIN emp e ON e.dept_id = d.id GROUP BY d.name ORDER BY 2 DESC, 1
-SELECT kind, listagg(emp_id, ',') WITHIN GROUP (ORDER BY emp_id, seq) FROM task WHERE hours > 4 GROUP BY kind
+SELECT kind, string_agg(CAST(emp_id AS VARCHAR), ',' ORDER BY emp_id, seq) FROM task WHERE hours > 4 GROUP BY kind
 -- Subqueries
 SELECT id FROM emp WHERE dept_id IN (SELECT id FROM dept WHERE budget > 300)
 SELECT id FROM emp WHERE dept_id NOT IN (SELECT id FROM dept WHERE budget > 300)

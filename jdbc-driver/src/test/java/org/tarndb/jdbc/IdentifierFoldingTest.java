@@ -46,20 +46,18 @@ class IdentifierFoldingTest {
 
     @Test
     void labelsResultColumnsInLowerCase() throws SQLException {
-        assertEquals(List.of("k", "expr$1", "Note"), labels("SELECT ID AS K, ID + 1, \"Note\" FROM orders"));
-        assertEquals(List.of("k", "expr$1"), labels("SELECT ID AS K, MAX(note) FROM orders GROUP BY id"));
+        assertEquals(List.of("k", "?column?", "Note"), labels("SELECT ID AS K, ID + 1, \"Note\" FROM orders"));
+        assertEquals(List.of("k", "max"), labels("SELECT ID AS K, MAX(note) FROM orders GROUP BY id"));
         assertEquals(List.of("status", "object", "entries", "detail"), labels("CHECK TABLE orders"));
         assertEquals(List.of("name", "value"), labels("SHOW ALL"));
     }
 
     @Test
     void resolvesGeneratedColumnNames() throws SQLException {
-        assertEquals(List.of("2", "1"), values("SELECT EXPR$1, v.expr$0 FROM (VALUES (1, 2)) v WHERE expr$0 = 1"));
-        assertEquals(
-                List.of("expr$0"),
-                labels("SELECT expr$0 FROM (SELECT id + 1 FROM orders) GROUP BY expr$0 ORDER BY expr$0"));
+        assertEquals(List.of("2", "1"), values("SELECT COLUMN2, v.column1 FROM (VALUES (1, 2)) v WHERE column1 = 1"));
+
         statement.execute("CREATE TABLE copy AS VALUES (3)");
-        assertEquals(List.of("3"), values("SELECT expr$0 FROM copy ORDER BY 1"));
+        assertEquals(List.of("3"), values("SELECT column1 FROM copy ORDER BY 1"));
     }
 
     @Test

@@ -126,7 +126,7 @@ class PreparedStatementTest {
             insert.setLong(1, 3_000_000_000L);
             assertState("22003", insert::executeUpdate);
             insert.setString(1, "four");
-            assertState("22018", insert::executeUpdate);
+            assertState("22P02", insert::executeUpdate);
             insert.setInt(1, 4);
             insert.setString(2, "too long");
             assertState("22001", insert::executeUpdate);

@@ -155,7 +155,7 @@ class ResultSetTest {
         assertEquals(ResultSetMetaData.columnNoNulls, columns.isNullable(1));
         assertEquals(ResultSetMetaData.columnNullable, columns.isNullable(2));
         assertEquals(Types.VARCHAR, columns.getColumnType(2));
-        assertEquals("CHARACTER VARYING", columns.getColumnTypeName(2));
+        assertEquals("varchar", columns.getColumnTypeName(2));
         assertEquals("java.lang.String", columns.getColumnClassName(2));
         assertEquals(20, columns.getPrecision(2));
         assertEquals(20, columns.getColumnDisplaySize(2));

@@ -198,7 +198,7 @@ class StatementTest {
                 "INSERT INTO t VALUES (9, NULL) | 23502",
                 "INSERT INTO t VALUES (9, 'too long') | 22001",
                 "INSERT INTO t VALUES (3000000000, 'x') | 22003",
-                "INSERT INTO t VALUES ('nine', 'x') | 22018",
+                "INSERT INTO t VALUES ('nine', 'x') | 22P02",
                 "UPDATE t SET id = id + 2147483647 WHERE id = 3 | 22003",
                 "UPDATE t SET id = id / 0 WHERE id = 3 | 22012",
                 "CREATE TABLE t (id INT) | 42P07",
@@ -227,7 +227,7 @@ class StatementTest {
     void rejectsExcessiveNesting() {
         String deep = "SELECT " + "(".repeat(20_000) + "1" + ")".repeat(20_000);
         SQLException e = assertThrows(SQLException.class, () -> statement.execute(deep));
-        assertTrue(List.of("42601", "54000").contains(e.getSQLState()), e.getSQLState());
+        assertEquals("54001", e.getSQLState());
     }
 
     @Test

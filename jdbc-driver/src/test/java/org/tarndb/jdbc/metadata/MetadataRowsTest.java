@@ -119,7 +119,7 @@ class MetadataRowsTest {
         assertEquals("YES", total.get("IS_NULLABLE"));
         assertNull(total.get("COLUMN_DEF"));
         Map<String, @Nullable Object> note = rows.get(3);
-        assertEquals("CHARACTER VARYING", note.get("TYPE_NAME"));
+        assertEquals("varchar", note.get("TYPE_NAME"));
         assertEquals(40L, note.get("COLUMN_SIZE"));
         assertEquals(160L, note.get("CHAR_OCTET_LENGTH"));
         assertEquals((long) "2024-12-31 23:59:59.123456".length(), rows.get(4).get("COLUMN_SIZE"));

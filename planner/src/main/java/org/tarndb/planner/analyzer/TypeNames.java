@@ -1,22 +1,25 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.parser.ast.type.TypeName;
-import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.parser.error.Suggestions;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.type.BuiltinTypes;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.error.Suggestions;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.SqlType;
 
 /** Resolution of syntax-tree type names to SQL types. */
 public final class TypeNames {
     private TypeNames() {}
 
     /** Resolves the name of a built-in type. */
-    public static SqlType toSqlType(TypeName name) { return toSqlType(name, new NameResolver(Catalog.empty(), SearchPath.DEFAULT)); }
+    public static SqlType toSqlType(TypeName name) {
+        return toSqlType(name, new NameResolver(Catalog.empty(), SearchPath.DEFAULT));
+    }
 
     /**
      * Resolves the name of a built-in or user-defined type.
@@ -26,7 +29,9 @@ public final class TypeNames {
     public static SqlType toSqlType(TypeName name, NameResolver names) {
         SqlType type;
         if (!BuiltinTypes.names().contains(name.builtinName()) && names.find(name.name()) instanceof TypeDef found) {
-            if (!name.modifiers().isEmpty()) { throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe()); }
+            if (!name.modifiers().isEmpty()) {
+                throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
+            }
             type = found.type();
         } else {
             type = builtin(name);
@@ -48,4 +53,3 @@ public final class TypeNames {
         return type;
     }
 }
-

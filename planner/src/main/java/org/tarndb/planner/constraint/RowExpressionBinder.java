@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
@@ -31,7 +32,12 @@ public final class RowExpressionBinder {
 
     /** Binds an expression. Throws INVALID_DEFINITION if it calls a nondeterministic function. */
     public BoundRowExpression bind(Expression node) {
-        return finish(binder.bind(node), node);
+        Expr expr = binder.bindOperand(node);
+        if (Coercer.isUnknown(expr)) {
+            throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " has no data type")
+                    .withHint("Add an explicit cast.");
+        }
+        return finish(expr, node);
     }
 
     /** Binds a condition like {@link #bind}. */

@@ -1,19 +1,15 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Decimals;
-import org.tarndb.planner.function.Intrinsic;
-import java.math.BigDecimal;
-import org.tarndb.planner.function.ComparisonType;
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.ArithmeticErrors;
+import org.tarndb.planner.function.Decimals;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Numbers;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -24,20 +20,23 @@ final class Arithmetic {
 
     static CompiledExpr compile(Call call) {
         return switch (call.type().representation()) {
-case LONG -> new LongArithmetic(call);
-case DOUBLE -> new DoubleArithmetic(call);
-default -> new FunctionEvaluator(call, decimal((Intrinsic) call.function()));
-}; }
+            case LONG -> new LongArithmetic(call);
+            case DOUBLE -> new DoubleArithmetic(call);
+            default -> new FunctionEvaluator(call, decimal((Intrinsic) call.function()));
+        };
+    }
 
-private static ScalarFunction decimal(Intrinsic function) { return switch (function) {
-case ADD -> a -> a.decimal(0).add(a.decimal(1));
-case SUBTRACT -> a -> a.decimal(0).subtract(a.decimal(1));
-case MULTIPLY -> a -> Decimals.multiply(a.decimal(0), a.decimal(1));
-case DIVIDE -> a -> Decimals.divide(a.decimal(0), a.decimal(1));
-default -> a -> Decimals.remainder(a.decimal(0), a.decimal(1));
-}; }
+    private static ScalarFunction decimal(Intrinsic function) {
+        return switch (function) {
+            case ADD -> a -> a.decimal(0).add(a.decimal(1));
+            case SUBTRACT -> a -> a.decimal(0).subtract(a.decimal(1));
+            case MULTIPLY -> a -> Decimals.multiply(a.decimal(0), a.decimal(1));
+            case DIVIDE -> a -> Decimals.divide(a.decimal(0), a.decimal(1));
+            default -> a -> Decimals.remainder(a.decimal(0), a.decimal(1));
+        };
+    }
 
-/** Integer arithmetic with overflow checks for the result type. */
+    /** Integer arithmetic with overflow checks for the result type. */
     private static final class LongArithmetic extends CompiledExpr {
         private final Intrinsic function;
         private final CompiledExpr left;
@@ -125,7 +124,8 @@ default -> a -> Decimals.remainder(a.decimal(0), a.decimal(1));
             super(call);
             this.function = (Intrinsic) call.function();
             this.singlePrecision = call.type().kind() == TypeKind.REAL;
-this.left = ExprCompiler.compile(call.arguments().get(0)); this.right = ExprCompiler.compile(call.arguments().get(1));
+            this.left = ExprCompiler.compile(call.arguments().get(0));
+            this.right = ExprCompiler.compile(call.arguments().get(1));
         }
 
         @Override
@@ -137,14 +137,32 @@ this.left = ExprCompiler.compile(call.arguments().get(0)); this.right = ExprComp
             int size = input.size();
             for (int row = 0; row < size; row++) {
                 int i = input.position(row);
-                if (!result.isNull(i)) { result.values()[i] = compute(a.values()[i], b.values()[i]); } } return result; }
+                if (!result.isNull(i)) {
+                    result.values()[i] = compute(a.values()[i], b.values()[i]);
+                }
+            }
+            return result;
+        }
 
-private double compute(double x, double y) {
-double wide = switch (function) { case ADD -> x + y; case SUBTRACT -> x - y; case MULTIPLY -> x * y;
-default -> { if (y == 0 && !Double.isNaN(x)) { throw ArithmeticErrors.divisionByZero(); } yield x / y; } };
-double value = singlePrecision ? (float) wide : wide;
-boolean underflow = value == 0 && x != 0 && y != 0 && function != Intrinsic.ADD && function != Intrinsic.SUBTRACT;
-if ((underflow || Double.isInfinite(value)) && Double.isFinite(x) && Double.isFinite(y)) { throw ArithmeticErrors.overflow(source().toString(), source().type()); }
-return value; }
+        private double compute(double x, double y) {
+            double wide = switch (function) {
+                case ADD -> x + y;
+                case SUBTRACT -> x - y;
+                case MULTIPLY -> x * y;
+                default -> {
+                    if (y == 0 && !Double.isNaN(x)) {
+                        throw ArithmeticErrors.divisionByZero();
+                    }
+                    yield x / y;
+                }
+            };
+            double value = singlePrecision ? (float) wide : wide;
+            boolean underflow =
+                    value == 0 && x != 0 && y != 0 && function != Intrinsic.ADD && function != Intrinsic.SUBTRACT;
+            if ((underflow || Double.isInfinite(value)) && Double.isFinite(x) && Double.isFinite(y)) {
+                throw ArithmeticErrors.overflow(source().toString(), source().type());
+            }
+            return value;
+        }
     }
 }

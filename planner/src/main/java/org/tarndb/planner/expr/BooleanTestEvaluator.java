@@ -1,8 +1,7 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;

@@ -1,19 +1,21 @@
 package org.tarndb.planner.expr;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
-import java.util.List;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.type.SqlType;
-import java.util.stream.Stream;
-import org.tarndb.planner.function.Function;
 
 /** A function or operator applied to arguments. */
 public record Call(Function function, List<Expr> arguments, SqlType type, boolean nullable) implements Expr {
-    public Call { arguments = List.copyOf(arguments); }
+    public Call {
+        arguments = List.copyOf(arguments);
+    }
 
     /** Creates a call, deriving its nullability from the function and the arguments. */
     public static Call of(Function function, SqlType type, List<Expr> arguments) {
@@ -25,7 +27,9 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
         return new Call(function, arguments, type, nullable);
     }
 
-    public static Call of(Function function, SqlType type, Expr... arguments) { return of(function, type, List.of(arguments)); }
+    public static Call of(Function function, SqlType type, Expr... arguments) {
+        return of(function, type, List.of(arguments));
+    }
 
     /** Creates a call to a resolved overload, adding casts and default arguments. */
     public static Call of(ResolvedCall call, List<Expr> arguments) {
@@ -34,15 +38,22 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
             SqlType type = call.argumentTypes().get(converted.size());
             converted.add(argument.type().equals(type) ? argument : new CastExpr(argument, type));
         }
-        for (ResolvedCall.Default omitted : call.defaults()) { converted.add(new Literal(omitted.type(), omitted.value())); }
+        for (ResolvedCall.Default omitted : call.defaults()) {
+            converted.add(new Literal(omitted.type(), omitted.value()));
+        }
         List<Expr> ordered = new ArrayList<>(converted);
-for (int i = 0; i < call.positions().size(); i++) { ordered.set(call.positions().get(i), converted.get(i)); }
-return of(call.function(), call.resultType(), ordered);
+        for (int i = 0; i < call.positions().size(); i++) {
+            ordered.set(call.positions().get(i), converted.get(i));
+        }
+        return of(call.function(), call.resultType(), ordered);
     }
 
     /** Creates a call to the function or operator that {@link FunctionRegistry#resolve} chooses. */
     public static Call of(String name, Expr... arguments) {
-        return of(FunctionRegistry.resolve(name, Stream.of(arguments).map(Expr::type).toList()), List.of(arguments));
+        return of(
+                FunctionRegistry.resolve(
+                        name, Stream.of(arguments).map(Expr::type).toList()),
+                List.of(arguments));
     }
 
     @Override
@@ -52,8 +63,12 @@ return of(call.function(), call.resultType(), ordered);
             return name + arguments.stream().map(Expr::toString).collect(Collectors.joining(", ", "(", ")"));
         }
         Expr first = arguments.get(0);
-        if (arguments.size() == 2) { return "(" + first + " " + name + " " + arguments.get(1) + ")"; }
-        if (function == Intrinsic.NOT) { return "NOT " + first; }
+        if (arguments.size() == 2) {
+            return "(" + first + " " + name + " " + arguments.get(1) + ")";
+        }
+        if (function == Intrinsic.NOT) {
+            return "NOT " + first;
+        }
         return function instanceof Intrinsic ? "(" + first + " " + name + ")" : name + first;
     }
 }

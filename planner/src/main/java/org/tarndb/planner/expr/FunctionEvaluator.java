@@ -1,19 +1,19 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Arguments;
-import org.tarndb.planner.vector.Batch;
 import java.math.BigDecimal;
-import org.tarndb.planner.vector.ColumnVector;
 import java.time.DateTimeException;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.planner.function.EvaluationContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.Numbers;
-import org.tarndb.planner.function.ScalarFunction;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.error.TarnException;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ConstantContext;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.ScalarFunction;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * An evaluator that calls a function once per row. It skips NULL arguments of strict functions, checks the range of
@@ -35,7 +35,8 @@ final class FunctionEvaluator extends CompiledExpr {
         this.operands = ExprCompiler.compileAll(call.arguments());
         this.function = function;
         this.type = call.type();
-        this.prototype = new Arguments(call.arguments().stream().map(Expr::type).toList(), type, ConstantContext.INSTANCE);
+        this.prototype =
+                new Arguments(call.arguments().stream().map(Expr::type).toList(), type, ConstantContext.INSTANCE);
         this.name = call.function().sqlName();
         this.strict = call.function().nullPolicy().isStrict();
     }
@@ -43,12 +44,16 @@ final class FunctionEvaluator extends CompiledExpr {
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
         ColumnVector[] vectors = new ColumnVector[operands.size()];
-        for (int i = 0; i < vectors.length; i++) { vectors[i] = operands.get(i).evaluate(input, context); }
+        for (int i = 0; i < vectors.length; i++) {
+            vectors[i] = operands.get(i).evaluate(input, context);
+        }
         ColumnVector result = ColumnVector.of(type.representation(), input.positions());
         Arguments arguments = prototype.withContext(context);
         long length = 0;
         for (int row = 0; row < input.size(); row++) {
-            if (row > 0) { checkLimits(length, context); }
+            if (row > 0) {
+                checkLimits(length, context);
+            }
             int position = input.position(row);
             Object value = read(vectors, position, arguments) ? apply(arguments) : null;
             length += value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0;
@@ -59,14 +64,18 @@ final class FunctionEvaluator extends CompiledExpr {
 
     private void checkLimits(long length, EvaluationContext context) {
         context.cancellation().throwIfCancelled();
-        if (length > MAX_BATCH_LENGTH) { throw new TarnException(ErrorCode.OUT_OF_MEMORY, "results of " + name + " need too much memory"); }
+        if (length > MAX_BATCH_LENGTH) {
+            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "results of " + name + " need too much memory");
+        }
     }
 
     /** Loads the arguments of a row, and returns whether the function must be called. */
     private boolean read(ColumnVector[] vectors, int position, Arguments arguments) {
         for (int i = 0; i < vectors.length; i++) {
             Object value = vectors[i].get(position);
-            if (value == null && strict) { return false; }
+            if (value == null && strict) {
+                return false;
+            }
             arguments.set(i, value);
         }
         return true;
@@ -75,11 +84,15 @@ final class FunctionEvaluator extends CompiledExpr {
     private @Nullable Object apply(Arguments arguments) {
         try {
             Object value = function.apply(arguments);
-            if (value instanceof Long number && type.kind().isInteger()) { Numbers.checkRange(number, type); }
+            if (value instanceof Long number && type.kind().isInteger()) {
+                Numbers.checkRange(number, type);
+            }
             return value instanceof BigDecimal decimal ? Numbers.round(decimal, type) : value;
         } catch (ArithmeticException | DateTimeException e) {
-            throw new TarnException(type.kind().isNumeric() ? ErrorCode.NUMERIC_OUT_OF_RANGE : ErrorCode.DATETIME_OVERFLOW,
-                    "result of " + name + " is out of range for type " + type, e);
+            throw new TarnException(
+                    type.kind().isNumeric() ? ErrorCode.NUMERIC_OUT_OF_RANGE : ErrorCode.DATETIME_OVERFLOW,
+                    "result of " + name + " is out of range for type " + type,
+                    e);
         }
     }
 }

@@ -1,15 +1,15 @@
 package org.tarndb.planner.function;
 
-import java.util.concurrent.atomic.AtomicReference;
 import java.math.BigDecimal;
-import org.tarndb.storage.type.Interval;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.tarndb.storage.type.SqlType;
-import java.util.function.Supplier;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The arguments of a function call, in the internal form that {@link org.tarndb.storage.type} defines. Indexes start at
@@ -28,9 +28,15 @@ public final class Arguments {
     private record CacheEntry(Object key, Object value) {}
 
     /** Creates arguments that are all NULL. */
-    public Arguments(List<SqlType> types, SqlType resultType, EvaluationContext context) { this(types, resultType, context, new AtomicReference<>()); }
+    public Arguments(List<SqlType> types, SqlType resultType, EvaluationContext context) {
+        this(types, resultType, context, new AtomicReference<>());
+    }
 
-    private Arguments(List<SqlType> types, SqlType resultType, EvaluationContext context, AtomicReference<@Nullable CacheEntry> cache) {
+    private Arguments(
+            List<SqlType> types,
+            SqlType resultType,
+            EvaluationContext context,
+            AtomicReference<@Nullable CacheEntry> cache) {
         this.types = types;
         this.resultType = resultType;
         this.context = context;
@@ -39,34 +45,60 @@ public final class Arguments {
     }
 
     /** Creates arguments for another execution of the same call, sharing the {@link #cached} value. Thread-safe. */
-    public Arguments withContext(EvaluationContext other) { return new Arguments(types, resultType, other, cache); }
+    public Arguments withContext(EvaluationContext other) {
+        return new Arguments(types, resultType, other, cache);
+    }
 
-    public void set(int index, @Nullable Object value) { values[index] = value; }
+    public void set(int index, @Nullable Object value) {
+        values[index] = value;
+    }
 
-    public int count() { return values.length; }
+    public int count() {
+        return values.length;
+    }
 
-    public boolean isNull(int index) { return values[index] == null; }
+    public boolean isNull(int index) {
+        return values[index] == null;
+    }
 
-    public @Nullable Object get(int index) { return values[index]; }
+    public @Nullable Object get(int index) {
+        return values[index];
+    }
 
-    public Object value(int index) { return Objects.requireNonNull(values[index]); }
+    public Object value(int index) {
+        return Objects.requireNonNull(values[index]);
+    }
 
-    public String text(int index) { return (String) value(index); }
+    public String text(int index) {
+        return (String) value(index);
+    }
 
     /** Returns an integer, a date in days, or a time or timestamp in microseconds. */
-    public long integer(int index) { return (Long) value(index); }
+    public long integer(int index) {
+        return (Long) value(index);
+    }
 
     /** Returns a REAL or DOUBLE PRECISION value. */
-    public double real(int index) { return (Double) value(index); }
+    public double real(int index) {
+        return (Double) value(index);
+    }
 
-    public BigDecimal decimal(int index) { return (BigDecimal) value(index); }
+    public BigDecimal decimal(int index) {
+        return (BigDecimal) value(index);
+    }
 
-    public boolean bool(int index) { return (Boolean) value(index); }
+    public boolean bool(int index) {
+        return (Boolean) value(index);
+    }
 
     /** Returns a BYTEA value, which the caller must not modify. */
-    public byte[] bytes(int index) { return (byte[]) value(index); }
+    public byte[] bytes(int index) {
+        return (byte[]) value(index);
+    }
 
-    public Interval interval(int index) { return (Interval) value(index); }
+    public Interval interval(int index) {
+        return (Interval) value(index);
+    }
 
     /** Returns the text output of an argument of any type. */
     public String print(int index) {
@@ -74,22 +106,32 @@ public final class Arguments {
         return type.format(value(index), type.dependsOnZone() ? zone() : ZoneOffset.UTC);
     }
 
-    public SqlType type(int index) { return types.get(index); }
+    public SqlType type(int index) {
+        return types.get(index);
+    }
 
-    public SqlType resultType() { return resultType; }
+    public SqlType resultType() {
+        return resultType;
+    }
 
     /** Returns the state of the statement. An immutable function must not use it. */
-    public EvaluationContext context() { return context; }
+    public EvaluationContext context() {
+        return context;
+    }
 
     /** Returns the session time zone. An immutable function must not use it. */
-    public ZoneId zone() { return context.session().zone(); }
+    public ZoneId zone() {
+        return context.session().zone();
+    }
 
     /**
      * Throws if the statement was canceled. Call it in every step of a long loop; only some of the calls poll. A poll
      * also abandons constant folding, so expensive calls run during execution instead of planning.
      */
     public void checkCancelled() {
-        if (++steps % STEPS_PER_POLL == 0) { context.cancellation().throwIfCancelled(); }
+        if (++steps % STEPS_PER_POLL == 0) {
+            context.cancellation().throwIfCancelled();
+        }
     }
 
     /** Returns a thread-safe derived value, such as a compiled pattern, and reuses it until the key changes. */

@@ -1,15 +1,15 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.Casts;
 import java.util.Collections;
-import org.tarndb.storage.error.ErrorCode;
-import java.util.stream.IntStream;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.planner.function.Function.Volatility;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The rules for when one type is converted to another, from chapter 10 of the PostgreSQL manual. {@link Casts} performs
@@ -17,11 +17,21 @@ import org.tarndb.planner.function.Function.Volatility;
  */
 public final class Coercions {
     /** The contexts of a conversion. Each allows all conversions of the preceding ones. */
-    public enum Context { IMPLICIT, ASSIGNMENT, EXPLICIT }
+    public enum Context {
+        IMPLICIT,
+        ASSIGNMENT,
+        EXPLICIT
+    }
 
     /** In each list, a type converts implicitly to the later types, and on assignment to the earlier ones. */
     private static final List<List<TypeKind>> PROMOTIONS = List.of(
-            List.of(TypeKind.SMALLINT, TypeKind.INTEGER, TypeKind.BIGINT, TypeKind.DECIMAL, TypeKind.REAL, TypeKind.DOUBLE_PRECISION),
+            List.of(
+                    TypeKind.SMALLINT,
+                    TypeKind.INTEGER,
+                    TypeKind.BIGINT,
+                    TypeKind.DECIMAL,
+                    TypeKind.REAL,
+                    TypeKind.DOUBLE_PRECISION),
             List.of(TypeKind.DATE, TypeKind.TIMESTAMP, TypeKind.TIMESTAMP_WITH_TIME_ZONE),
             List.of(TypeKind.TIME, TypeKind.INTERVAL));
 
@@ -29,21 +39,34 @@ public final class Coercions {
 
     /** Returns whether a conversion is allowed. It can still fail for individual values. */
     public static boolean isAllowed(SqlType from, SqlType to, Context context) {
-        if (context == Context.EXPLICIT) { return Casts.exists(from, to); }
-        if (from.kind() != to.kind()) { return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0; }
+        if (context == Context.EXPLICIT) {
+            return Casts.exists(from, to);
+        }
+        if (from.kind() != to.kind()) {
+            return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0;
+        }
         return switch (from.kind()) {
             case ARRAY -> isAllowed(from.element(), to.element(), context);
             case ENUM -> from.enumDef().id() == to.enumDef().id();
-            case ROW -> from.fields().size() == to.fields().size()
-                    && IntStream.range(0, from.fields().size()).allMatch(i -> isAllowed(from.fields().get(i).type(), to.fields().get(i).type(), context));
+            case ROW ->
+                from.fields().size() == to.fields().size()
+                        && IntStream.range(0, from.fields().size())
+                                .allMatch(i -> isAllowed(
+                                        from.fields().get(i).type(),
+                                        to.fields().get(i).type(),
+                                        context));
             default -> true;
         };
     }
 
     private static Context requiredContext(TypeKind from, TypeKind to) {
-        if (from == TypeKind.UNKNOWN || (from.isCharacter() && to.isCharacter())) { return Context.IMPLICIT; }
+        if (from == TypeKind.UNKNOWN || (from.isCharacter() && to.isCharacter())) {
+            return Context.IMPLICIT;
+        }
         for (List<TypeKind> order : PROMOTIONS) {
-            if (order.contains(from) && order.contains(to)) { return order.indexOf(from) < order.indexOf(to) ? Context.IMPLICIT : Context.ASSIGNMENT; }
+            if (order.contains(from) && order.contains(to)) {
+                return order.indexOf(from) < order.indexOf(to) ? Context.IMPLICIT : Context.ASSIGNMENT;
+            }
         }
         boolean assignable = switch (to) {
             case CHAR, VARCHAR, TEXT -> true;
@@ -55,7 +78,9 @@ public final class Coercions {
     }
 
     /** Returns STABLE if a conversion uses the session time zone, otherwise IMMUTABLE. */
-    public static Volatility volatility(SqlType from, SqlType to) { return Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE; }
+    public static Volatility volatility(SqlType from, SqlType to) {
+        return Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
+    }
 
     /**
      * Returns the type to which all inputs of a construct such as UNION or CASE are converted. It keeps a length or
@@ -68,8 +93,12 @@ public final class Coercions {
         for (SqlType type : types) {
             if (!convertsWithinCategory(type, common)) {
                 throw category(type) == category(common)
-                        ? new TarnException(ErrorCode.CANNOT_COERCE, construct + " could not convert type " + type + " to " + common)
-                        : new TarnException(ErrorCode.DATATYPE_MISMATCH, construct + " types " + common + " and " + type + " cannot be matched");
+                        ? new TarnException(
+                                ErrorCode.CANNOT_COERCE,
+                                construct + " could not convert type " + type + " to " + common)
+                        : new TarnException(
+                                ErrorCode.DATATYPE_MISMATCH,
+                                construct + " types " + common + " and " + type + " cannot be matched");
             }
         }
         return common;
@@ -84,21 +113,30 @@ public final class Coercions {
     private static SqlType commonCandidate(List<SqlType> types) {
         SqlType candidate = SqlType.UNKNOWN;
         for (SqlType type : types) {
-            if (convertsWithinCategory(candidate, type) && !convertsWithinCategory(type, candidate)) { candidate = type; }
+            if (convertsWithinCategory(candidate, type) && !convertsWithinCategory(type, candidate)) {
+                candidate = type;
+            }
         }
-        if (candidate.kind() == TypeKind.UNKNOWN) { return SqlType.TEXT; }
+        if (candidate.kind() == TypeKind.UNKNOWN) {
+            return SqlType.TEXT;
+        }
         return Collections.frequency(types, candidate) == types.size() ? candidate : candidate.unconstrained();
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {
-        return from.kind() == TypeKind.UNKNOWN || (category(from) == category(to) && isAllowed(from, to, Context.IMPLICIT));
+        return from.kind() == TypeKind.UNKNOWN
+                || (category(from) == category(to) && isAllowed(from, to, Context.IMPLICIT));
     }
 
     /** Returns the category of a type, represented by the preferred type of that category. */
     static TypeKind category(SqlType type) {
         TypeKind kind = type.kind();
-        if (kind.isNumeric()) { return TypeKind.DOUBLE_PRECISION; }
-        if (kind.isDateTime() || kind == TypeKind.TIME) { return TypeKind.TIMESTAMP_WITH_TIME_ZONE; }
+        if (kind.isNumeric()) {
+            return TypeKind.DOUBLE_PRECISION;
+        }
+        if (kind.isDateTime() || kind == TypeKind.TIME) {
+            return TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+        }
         return kind.isCharacter() ? TypeKind.TEXT : kind;
     }
 }

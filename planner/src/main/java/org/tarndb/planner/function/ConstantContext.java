@@ -1,10 +1,10 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /** The context for evaluating constants during planning. Every method throws an internal error. */
@@ -36,9 +36,12 @@ public enum ConstantContext implements EvaluationContext {
         throw outside();
     }
 
-    @Override public Cancellation cancellation() { throw outside(); }
+    @Override
+    public Cancellation cancellation() {
+        throw outside();
+    }
 
-private static TarnException outside() {
+    private static TarnException outside() {
         return TarnException.internal("constant expression accessed the execution context");
     }
 }

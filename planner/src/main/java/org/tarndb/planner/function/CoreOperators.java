@@ -1,9 +1,11 @@
 package org.tarndb.planner.function;
 
-
 /** The signatures of the {@link Intrinsic} operators. */
 final class CoreOperators implements FunctionLibrary {
-    @Override public String title() { return "Comparison and arithmetic"; }
+    @Override
+    public String title() {
+        return "Comparison and arithmetic";
+    }
 
     @Override
     public void declare(Declarations d) {
@@ -17,7 +19,9 @@ final class CoreOperators implements FunctionLibrary {
         arithmetic(d, Intrinsic.SUBTRACT, "Subtraction.");
         arithmetic(d, Intrinsic.MULTIPLY, "Multiplication.");
         arithmetic(d, Intrinsic.DIVIDE, "Division. Integers truncate toward zero; `numeric` keeps at least 16 digits.");
-        d.intrinsic("% mod(T, T) -> T for smallint, integer, bigint, numeric", "Remainder, with the sign of the dividend.", Intrinsic.MODULO);
+        d.intrinsic(
+                "% mod(T, T) -> T for smallint, integer, bigint, numeric",
+                "Remainder, with the sign of the dividend.", Intrinsic.MODULO);
     }
 
     private static void comparison(Declarations d, Intrinsic operator, String description) {

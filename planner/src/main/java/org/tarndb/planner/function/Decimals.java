@@ -1,13 +1,13 @@
 package org.tarndb.planner.function;
 
+import ch.obermuhlner.math.big.BigDecimalMath;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import org.tarndb.storage.error.ErrorCode;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import ch.obermuhlner.math.big.BigDecimalMath;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * NUMERIC operations whose results are inexact. They choose the same scale as PostgreSQL: enough for 16 significant
@@ -39,31 +39,45 @@ public final class Decimals {
         return a.divide(nonzero(b), chooseScale(groups * GROUP_DIGITS, a, b), RoundingMode.HALF_UP);
     }
 
-    static BigDecimal quotient(BigDecimal a, BigDecimal b) { return a.divide(nonzero(b), 0, RoundingMode.DOWN); }
+    static BigDecimal quotient(BigDecimal a, BigDecimal b) {
+        return a.divide(nonzero(b), 0, RoundingMode.DOWN);
+    }
 
-    public static BigDecimal remainder(BigDecimal a, BigDecimal b) { return a.subtract(quotient(a, b).multiply(b)); }
+    public static BigDecimal remainder(BigDecimal a, BigDecimal b) {
+        return a.subtract(quotient(a, b).multiply(b));
+    }
 
     private static BigDecimal nonzero(BigDecimal divisor) {
-        if (divisor.signum() == 0) { throw ArithmeticErrors.divisionByZero(); }
+        if (divisor.signum() == 0) {
+            throw ArithmeticErrors.divisionByZero();
+        }
         return divisor;
     }
 
     /** Rounds to a number of decimal places. A negative number rounds to the left of the decimal point. */
     static BigDecimal round(BigDecimal x, long places, RoundingMode mode) {
-        return places < -weight(x) - 2 && places < 0 ? BigDecimal.ZERO : x.setScale((int) Math.min(places, MAX_SCALE), mode);
+        return places < -weight(x) - 2 && places < 0
+                ? BigDecimal.ZERO
+                : x.setScale((int) Math.min(places, MAX_SCALE), mode);
     }
 
-    private static BigDecimal round(BigDecimal x, int scale) { return x.setScale(scale, RoundingMode.HALF_UP); }
+    private static BigDecimal round(BigDecimal x, int scale) {
+        return x.setScale(scale, RoundingMode.HALF_UP);
+    }
 
     /** Returns the smallest scale that represents a value exactly. Unlike stripTrailingZeros, this is not quadratic. */
     static int minScale(BigDecimal x) {
         String digits = x.toPlainString();
         int zeros = 0;
-        while (zeros < x.scale() && digits.charAt(digits.length() - 1 - zeros) == '0') { zeros++; }
+        while (zeros < x.scale() && digits.charAt(digits.length() - 1 - zeros) == '0') {
+            zeros++;
+        }
         return x.scale() - zeros;
     }
 
-    static BigDecimal sqrt(BigDecimal x) { return sqrt(x, chooseScale(groupWeight(x) * GROUP_DIGITS / 2 + 1, x, x)); }
+    static BigDecimal sqrt(BigDecimal x) {
+        return sqrt(x, chooseScale(groupWeight(x) * GROUP_DIGITS / 2 + 1, x, x));
+    }
 
     /** Returns the square root, rounded to the specified scale. */
     public static BigDecimal sqrt(BigDecimal x, int scale) {
@@ -74,9 +88,13 @@ public final class Decimals {
     }
 
     static BigDecimal exp(BigDecimal x) {
-        if (x.doubleValue() >= MAX_EXP_ARGUMENT) { throw ArithmeticErrors.overflow("exp", SqlType.NUMERIC); }
+        if (x.doubleValue() >= MAX_EXP_ARGUMENT) {
+            throw ArithmeticErrors.overflow("exp", SqlType.NUMERIC);
+        }
         int weight = (int) (x.doubleValue() / LN_10);
-        if (weight < -MAX_CHOSEN_SCALE) { return round(BigDecimal.ZERO, MAX_CHOSEN_SCALE); }
+        if (weight < -MAX_CHOSEN_SCALE) {
+            return round(BigDecimal.ZERO, MAX_CHOSEN_SCALE);
+        }
         int scale = chooseScale(weight, x, x);
         MathContext precision = precision(weight + scale);
         return round(BigDecimalMath.exp(x.round(precision), precision), scale);
@@ -103,15 +121,25 @@ public final class Decimals {
     static BigDecimal power(BigDecimal base, BigDecimal exponent) {
         boolean integral = minScale(exponent) == 0;
         ArithmeticErrors.checkPower(base.signum(), exponent.signum(), integral);
-        if (base.signum() == 0) { return round(exponent.signum() == 0 ? BigDecimal.ONE : base, chooseScale(0, base, exponent)); }
+        if (base.signum() == 0) {
+            return round(exponent.signum() == 0 ? BigDecimal.ONE : base, chooseScale(0, base, exponent));
+        }
         int weight = (int) (exponent.doubleValue() * log10(base.abs()));
-        if (weight > MAX_INTEGER_DIGITS) { throw ArithmeticErrors.overflow("power", SqlType.NUMERIC); }
-        if (weight < -MAX_CHOSEN_SCALE) { return round(BigDecimal.ZERO, MAX_CHOSEN_SCALE); }
+        if (weight > MAX_INTEGER_DIGITS) {
+            throw ArithmeticErrors.overflow("power", SqlType.NUMERIC);
+        }
+        if (weight < -MAX_CHOSEN_SCALE) {
+            return round(BigDecimal.ZERO, MAX_CHOSEN_SCALE);
+        }
         int scale = chooseScale(weight, base, exponent);
-        if (integral && weight(exponent) < 9) { return round(base.pow(exponent.intValue(), new MathContext(weight + scale + GUARD_DIGITS)), scale); }
+        if (integral && weight(exponent) < 9) {
+            return round(base.pow(exponent.intValue(), new MathContext(weight + scale + GUARD_DIGITS)), scale);
+        }
         MathContext precision = precision(weight + scale);
         BigDecimal logarithm = ln(base.abs(), precision).multiply(exponent, precision);
-        if (logarithm.abs().doubleValue() > MAX_EXP_ARGUMENT) { throw ArithmeticErrors.overflow("power", SqlType.NUMERIC); }
+        if (logarithm.abs().doubleValue() > MAX_EXP_ARGUMENT) {
+            throw ArithmeticErrors.overflow("power", SqlType.NUMERIC);
+        }
         BigDecimal magnitude = round(BigDecimalMath.exp(logarithm, precision), scale);
         return base.signum() < 0 && exponent.toBigInteger().testBit(0) ? magnitude.negate() : magnitude;
     }
@@ -122,7 +150,11 @@ public final class Decimals {
     }
 
     private static void checkDigits(int digits) {
-        if (digits > MAX_SERIES_DIGITS) { throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "cannot compute more than " + MAX_SERIES_DIGITS + " digits of an inexact result"); }
+        if (digits > MAX_SERIES_DIGITS) {
+            throw new TarnException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "cannot compute more than " + MAX_SERIES_DIGITS + " digits of an inexact result");
+        }
     }
 
     private static int chooseScale(int resultWeight, BigDecimal a, BigDecimal b) {
@@ -138,14 +170,26 @@ public final class Decimals {
     }
 
     private static double log10(BigDecimal x) {
-        double distance = x.subtract(BigDecimal.ONE).round(MathContext.DECIMAL64).doubleValue();
-        return Math.abs(distance) < 0.1 ? Math.log1p(distance) / LN_10 : weight(x) + Math.log10(x.scaleByPowerOfTen(-weight(x)).round(MathContext.DECIMAL64).doubleValue());
+        double distance =
+                x.subtract(BigDecimal.ONE).round(MathContext.DECIMAL64).doubleValue();
+        return Math.abs(distance) < 0.1
+                ? Math.log1p(distance) / LN_10
+                : weight(x)
+                        + Math.log10(x.scaleByPowerOfTen(-weight(x))
+                                .round(MathContext.DECIMAL64)
+                                .doubleValue());
     }
 
     /** Returns the power of ten of the first significant digit. */
-    private static int weight(BigDecimal x) { return x.signum() == 0 ? 0 : x.precision() - x.scale() - 1; }
+    private static int weight(BigDecimal x) {
+        return x.signum() == 0 ? 0 : x.precision() - x.scale() - 1;
+    }
 
-    private static int groupWeight(BigDecimal x) { return Math.floorDiv(weight(x), GROUP_DIGITS); }
+    private static int groupWeight(BigDecimal x) {
+        return Math.floorDiv(weight(x), GROUP_DIGITS);
+    }
 
-    private static int firstGroup(BigDecimal x) { return x.abs().scaleByPowerOfTen(-GROUP_DIGITS * groupWeight(x)).intValue(); }
+    private static int firstGroup(BigDecimal x) {
+        return x.abs().scaleByPowerOfTen(-GROUP_DIGITS * groupWeight(x)).intValue();
+    }
 }

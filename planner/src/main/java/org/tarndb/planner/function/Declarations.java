@@ -33,21 +33,34 @@ public final class Declarations {
     }
 
     /** Declares a scalar function or operator. By default it is immutable, and is not called if an argument is NULL. */
-    public Declaration scalar(String signature, String description, ScalarFunction implementation) { return add(Kind.SCALAR, signature, description, implementation); }
+    public Declaration scalar(String signature, String description, ScalarFunction implementation) {
+        return add(Kind.SCALAR, signature, description, implementation);
+    }
 
     /** Declares a function that returns rows. By default it returns no rows if an argument is NULL. */
-    public Declaration setReturning(String signature, String description, SetReturningFunction implementation) { return add(Kind.SET_RETURNING, signature, description, implementation).mayReturnNull(); }
+    public Declaration setReturning(String signature, String description, SetReturningFunction implementation) {
+        return add(Kind.SET_RETURNING, signature, description, implementation).mayReturnNull();
+    }
 
     /** Declares a built-in aggregate function. */
-    public Declaration aggregate(String signature, String description, Object implementation) { return add(Kind.AGGREGATE, signature, description, implementation).acceptsNulls(); }
+    public Declaration aggregate(String signature, String description, Object implementation) {
+        return add(Kind.AGGREGATE, signature, description, implementation).acceptsNulls();
+    }
 
     /** Declares a built-in ordered-set aggregate. Its parameters are the direct arguments, then the sort keys. */
-    public Declaration orderedSetAggregate(String signature, String description, Object implementation) { return add(Kind.ORDERED_SET_AGGREGATE, signature, description, implementation).acceptsNulls(); }
+    public Declaration orderedSetAggregate(String signature, String description, Object implementation) {
+        return add(Kind.ORDERED_SET_AGGREGATE, signature, description, implementation)
+                .acceptsNulls();
+    }
 
     /** Declares a built-in window function. */
-    public Declaration window(String signature, String description, Object implementation) { return add(Kind.WINDOW, signature, description, implementation).acceptsNulls(); }
+    public Declaration window(String signature, String description, Object implementation) {
+        return add(Kind.WINDOW, signature, description, implementation).acceptsNulls();
+    }
 
-    void intrinsic(String signature, String description, Intrinsic intrinsic) { add(Kind.SCALAR, signature, description, intrinsic); }
+    void intrinsic(String signature, String description, Intrinsic intrinsic) {
+        add(Kind.SCALAR, signature, description, intrinsic);
+    }
 
     private Declaration add(Kind kind, String signature, String description, Object implementation) {
         Declaration declaration = new Declaration(kind, signature, description, implementation);
@@ -78,15 +91,27 @@ public final class Declarations {
         }
 
         /** States that the function is called for NULL arguments, and can return NULL. */
-        public Declaration acceptsNulls() { nullPolicy = NullPolicy.NULLABLE; return this; }
+        public Declaration acceptsNulls() {
+            nullPolicy = NullPolicy.NULLABLE;
+            return this;
+        }
 
         /** States that the function is called for NULL arguments, and never returns NULL. */
-        public Declaration neverNull() { nullPolicy = NullPolicy.NEVER_NULL; return this; }
+        public Declaration neverNull() {
+            nullPolicy = NullPolicy.NEVER_NULL;
+            return this;
+        }
 
         /** States that the result can change between statements, for example with the session time zone. */
-        public Declaration stable() { volatility = Volatility.STABLE; return this; }
+        public Declaration stable() {
+            volatility = Volatility.STABLE;
+            return this;
+        }
 
         /** States that the result can change with every call, or that the function has side effects. */
-        public Declaration volatileResult() { volatility = Volatility.VOLATILE; return this; }
+        public Declaration volatileResult() {
+            volatility = Volatility.VOLATILE;
+            return this;
+        }
     }
 }

@@ -1,43 +1,64 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.BuiltinTypes;
 import java.util.List;
 import java.util.Locale;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** A type in a function signature: a SQL type or one of PostgreSQL's pseudo-types. */
 sealed interface DeclaredType {
     record Concrete(SqlType type) implements DeclaredType {
-        @Override public String toString() { return type.toString(); }
+        @Override
+        public String toString() {
+            return type.toString();
+        }
     }
 
     enum Pseudo implements DeclaredType {
-        ANY, ANYELEMENT, ANYNONARRAY, ANYENUM, ANYARRAY, ANYCOMPATIBLE, ANYCOMPATIBLEARRAY, RECORD;
+        ANY,
+        ANYELEMENT,
+        ANYNONARRAY,
+        ANYENUM,
+        ANYARRAY,
+        ANYCOMPATIBLE,
+        ANYCOMPATIBLEARRAY,
+        RECORD;
 
-        boolean isArray() { return this == ANYARRAY || this == ANYCOMPATIBLEARRAY; }
+        boolean isArray() {
+            return this == ANYARRAY || this == ANYCOMPATIBLEARRAY;
+        }
 
         /** Returns whether the arguments need only a common type, rather than the same type. */
-        boolean isCompatible() { return this == ANYCOMPATIBLE || this == ANYCOMPATIBLEARRAY; }
+        boolean isCompatible() {
+            return this == ANYCOMPATIBLE || this == ANYCOMPATIBLEARRAY;
+        }
 
         boolean accepts(TypeKind kind) {
             return switch (this) {
                 case ANY, ANYELEMENT, ANYCOMPATIBLE -> true;
                 case ANYNONARRAY -> kind != TypeKind.ARRAY;
-                case RECORD -> kind == TypeKind.ROW; case ANYENUM -> kind == TypeKind.ENUM;
+                case RECORD -> kind == TypeKind.ROW;
+                case ANYENUM -> kind == TypeKind.ENUM;
                 case ANYARRAY, ANYCOMPATIBLEARRAY -> kind == TypeKind.ARRAY;
             };
         }
     }
 
     static DeclaredType parse(String name) {
-        return name.startsWith("any") || name.equals("record") ? Pseudo.valueOf(name.toUpperCase(Locale.ROOT)) : new Concrete(sqlType(name));
+        return name.startsWith("any") || name.equals("record")
+                ? Pseudo.valueOf(name.toUpperCase(Locale.ROOT))
+                : new Concrete(sqlType(name));
     }
 
     private static SqlType sqlType(String name) {
-        if (name.endsWith("[]")) { return SqlType.array(sqlType(name.substring(0, name.length() - 2))); }
+        if (name.endsWith("[]")) {
+            return SqlType.array(sqlType(name.substring(0, name.length() - 2)));
+        }
         SqlType type = name.equals("unknown") ? SqlType.UNKNOWN : BuiltinTypes.find(name, List.of());
-        if (type == null) { throw new IllegalArgumentException("unknown type \"" + name + "\""); }
+        if (type == null) {
+            throw new IllegalArgumentException("unknown type \"" + name + "\"");
+        }
         return type.unconstrained();
     }
 }

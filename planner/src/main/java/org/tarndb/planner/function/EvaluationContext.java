@@ -1,10 +1,10 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.error.Cancellation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
 
 /** The per-execution state available to expressions. Not thread-safe. */
 public interface EvaluationContext {
@@ -17,7 +17,9 @@ public interface EvaluationContext {
 
     Entropy entropy();
 
-default Cancellation cancellation() { return Cancellation.never(); }
+    default Cancellation cancellation() {
+        return Cancellation.never();
+    }
 
     /**
      * Returns a column of the row bound to a correlation variable.

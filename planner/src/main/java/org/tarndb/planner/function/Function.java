@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-
 /** A function or operator that an expression can call. Instances are compared by identity. */
 public sealed interface Function permits Intrinsic, FunctionDefinition {
     /** The conditions under which a function returns NULL. */
@@ -15,7 +14,9 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
         NULLABLE;
 
         /** Returns whether a NULL argument implies a NULL result. */
-        public boolean isStrict() { return this == STRICT || this == STRICT_NULLABLE; }
+        public boolean isStrict() {
+            return this == STRICT || this == STRICT_NULLABLE;
+        }
     }
 
     /** The function volatility categories, as in PostgreSQL. */

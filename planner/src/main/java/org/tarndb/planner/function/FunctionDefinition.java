@@ -5,7 +5,13 @@ import java.util.stream.Collectors;
 /** One overload of a function or operator in the {@link FunctionRegistry}. Immutable. */
 public final class FunctionDefinition implements Function {
     /** The ways in which a function consumes and produces rows. */
-    public enum Kind { SCALAR, AGGREGATE, ORDERED_SET_AGGREGATE, WINDOW, SET_RETURNING }
+    public enum Kind {
+        SCALAR,
+        AGGREGATE,
+        ORDERED_SET_AGGREGATE,
+        WINDOW,
+        SET_RETURNING
+    }
 
     private final Signature signature;
     private final Kind kind;
@@ -13,7 +19,8 @@ public final class FunctionDefinition implements Function {
     private final Volatility volatility;
     private final Object implementation;
 
-    FunctionDefinition(Signature signature, Kind kind, NullPolicy nullPolicy, Volatility volatility, Object implementation) {
+    FunctionDefinition(
+            Signature signature, Kind kind, NullPolicy nullPolicy, Volatility volatility, Object implementation) {
         this.signature = signature;
         this.kind = kind;
         this.nullPolicy = nullPolicy;
@@ -21,31 +28,57 @@ public final class FunctionDefinition implements Function {
         this.implementation = implementation;
     }
 
-    Signature signature() { return signature; }
+    Signature signature() {
+        return signature;
+    }
 
-    FunctionDefinition withSignature(Signature other) { return new FunctionDefinition(other, kind, nullPolicy, volatility, implementation); }
+    FunctionDefinition withSignature(Signature other) {
+        return new FunctionDefinition(other, kind, nullPolicy, volatility, implementation);
+    }
 
-public Kind kind() { return kind; }
+    public Kind kind() {
+        return kind;
+    }
 
     /** Returns the implementation, whose type depends on the {@link #kind}. */
-    public <T> T implementation(Class<T> type) { return type.cast(implementation); }
+    public <T> T implementation(Class<T> type) {
+        return type.cast(implementation);
+    }
 
     /** Returns whether the name is a symbol that is written before or between the operands. */
-    public boolean isOperator() { return Signature.isOperator(sqlName()); }
+    public boolean isOperator() {
+        return Signature.isOperator(sqlName());
+    }
 
     /** Returns whether this is a hypothetical-set aggregate, which has one direct argument for each sort key. */
-boolean isHypothetical() { return kind == Kind.ORDERED_SET_AGGREGATE && signature.variadic(); }
+    boolean isHypothetical() {
+        return kind == Kind.ORDERED_SET_AGGREGATE && signature.variadic();
+    }
 
-boolean isComparison() { return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison(); }
+    boolean isComparison() {
+        return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison();
+    }
 
-    @Override public String sqlName() { return signature.name(); }
+    @Override
+    public String sqlName() {
+        return signature.name();
+    }
 
-    @Override public NullPolicy nullPolicy() { return nullPolicy; }
+    @Override
+    public NullPolicy nullPolicy() {
+        return nullPolicy;
+    }
 
-    @Override public Volatility volatility() { return volatility; }
+    @Override
+    public Volatility volatility() {
+        return volatility;
+    }
 
     /** Returns the name and the parameter types, which identify the overload. */
-    @Override public String toString() {
-        return signature.parameters().stream().map(parameter -> parameter.type().toString()).collect(Collectors.joining(", ", sqlName() + "(", ")"));
+    @Override
+    public String toString() {
+        return signature.parameters().stream()
+                .map(parameter -> parameter.type().toString())
+                .collect(Collectors.joining(", ", sqlName() + "(", ")"));
     }
 }

@@ -1,13 +1,14 @@
 package org.tarndb.planner.function;
 
-
 /**
  * A group of SQL functions. Applications register implementations with {@link java.util.ServiceLoader}. The functions
  * are then available in every database of the JVM.
  */
 public interface FunctionLibrary {
     /** Returns the heading of the library in the function reference. */
-    default String title() { return getClass().getSimpleName(); }
+    default String title() {
+        return getClass().getSimpleName();
+    }
 
     /** Declares the functions. The registry calls this method when it first needs the library. */
     void declare(Declarations declarations);

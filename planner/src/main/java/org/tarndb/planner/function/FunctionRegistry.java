@@ -1,17 +1,17 @@
 package org.tarndb.planner.function;
 
-import java.util.Objects;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
+import java.util.Objects;
 import java.util.stream.Stream;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.Declarations.Declaration;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * All functions and operators, by name. Thread-safe.
@@ -28,9 +28,14 @@ public final class FunctionRegistry {
             new MathFunctions(),
             new DateTimeFunctions(),
             new FormattingFunctions(),
-            new BinaryFunctions(), new ArrayFunctions(), new JsonFunctions(), new SeriesFunctions(), new AggregateFunctions());
+            new BinaryFunctions(),
+            new ArrayFunctions(),
+            new JsonFunctions(),
+            new SeriesFunctions(),
+            new AggregateFunctions());
 
-    private static final List<Index> BUILT_IN = LIBRARIES.stream().map(Index::new).toList();
+    private static final List<Index> BUILT_IN =
+            LIBRARIES.stream().map(Index::new).toList();
     private static final Index APPLICATION = new Index(new ApplicationFunctions());
 
     private FunctionRegistry() {}
@@ -47,12 +52,16 @@ public final class FunctionRegistry {
         List<FunctionDefinition> overloads = new ArrayList<>();
         for (Index index : BUILT_IN) {
             for (FunctionDefinition overload : index.find(name)) {
-                if (resolver.matchesExactly(overload)) { return resolver.bind(overload); }
+                if (resolver.matchesExactly(overload)) {
+                    return resolver.bind(overload);
+                }
                 overloads.add(overload);
             }
         }
         FunctionDefinition chosen = resolver.choose(overloads);
-        if (chosen == null) { chosen = resolver.choose(APPLICATION.find(name)); }
+        if (chosen == null) {
+            chosen = resolver.choose(APPLICATION.find(name));
+        }
         if (chosen == null) {
             throw overloads(name).isEmpty() ? resolver.undefined().withHint(spellingHint(name)) : resolver.undefined();
         }
@@ -60,20 +69,38 @@ public final class FunctionRegistry {
     }
 
     /** Chooses the overload for a call whose last arguments have the specified names. */
-public static ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
-if (argumentNames.isEmpty()) { return resolve(name, argumentTypes); }
-Map<FunctionDefinition, FunctionDefinition> originals = new HashMap<>();
-for (FunctionDefinition overload : overloads(name)) {
-Signature reordered = overload.signature().reorder(argumentTypes.size() - argumentNames.size(), argumentNames);
-if (reordered != null) { originals.put(overload.withSignature(reordered), overload); } }
-OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
-FunctionDefinition chosen = resolver.choose(List.copyOf(originals.keySet()));
-if (chosen == null) { throw resolver.undefined(); }
-ResolvedCall call = resolver.bind(chosen);
-return new ResolvedCall(Objects.requireNonNull(originals.get(chosen)), call.argumentTypes(), call.columns(), call.defaults(), chosen.signature().parameters().stream().map(Signature.Parameter::position).toList()); }
+    public static ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
+        if (argumentNames.isEmpty()) {
+            return resolve(name, argumentTypes);
+        }
+        Map<FunctionDefinition, FunctionDefinition> originals = new HashMap<>();
+        for (FunctionDefinition overload : overloads(name)) {
+            Signature reordered =
+                    overload.signature().reorder(argumentTypes.size() - argumentNames.size(), argumentNames);
+            if (reordered != null) {
+                originals.put(overload.withSignature(reordered), overload);
+            }
+        }
+        OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
+        FunctionDefinition chosen = resolver.choose(List.copyOf(originals.keySet()));
+        if (chosen == null) {
+            throw resolver.undefined();
+        }
+        ResolvedCall call = resolver.bind(chosen);
+        return new ResolvedCall(
+                Objects.requireNonNull(originals.get(chosen)),
+                call.argumentTypes(),
+                call.columns(),
+                call.defaults(),
+                chosen.signature().parameters().stream()
+                        .map(Signature.Parameter::position)
+                        .toList());
+    }
 
-/** Returns whether a name has an overload of the specified kind. */
-    public static boolean hasKind(String name, FunctionDefinition.Kind kind) { return overloads(name).stream().anyMatch(overload -> overload.kind() == kind); }
+    /** Returns whether a name has an overload of the specified kind. */
+    public static boolean hasKind(String name, FunctionDefinition.Kind kind) {
+        return overloads(name).stream().anyMatch(overload -> overload.kind() == kind);
+    }
 
     private static List<FunctionDefinition> overloads(String name) {
         List<FunctionDefinition> overloads = new ArrayList<>();
@@ -82,8 +109,11 @@ return new ResolvedCall(Objects.requireNonNull(originals.get(chosen)), call.argu
     }
 
     private static @Nullable String spellingHint(String name) {
-        List<String> names = Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION)).flatMap(index -> index.byName().keySet().stream())
-                .map(known -> known.toUpperCase(Locale.ROOT)).sorted().toList();
+        List<String> names = Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
+                .flatMap(index -> index.byName().keySet().stream())
+                .map(known -> known.toUpperCase(Locale.ROOT))
+                .sorted()
+                .toList();
         String nearest = Suggestions.nearest(name, names);
         return nearest == null ? null : "Did you mean \"" + nearest.toLowerCase(Locale.ROOT) + "\"?";
     }
@@ -95,12 +125,18 @@ return new ResolvedCall(Objects.requireNonNull(originals.get(chosen)), call.argu
         @GuardedBy("this")
         private @Nullable Map<String, List<FunctionDefinition>> byName;
 
-        Index(FunctionLibrary library) { this.library = library; }
+        Index(FunctionLibrary library) {
+            this.library = library;
+        }
 
-        List<FunctionDefinition> find(String name) { return byName().getOrDefault(name, List.of()); }
+        List<FunctionDefinition> find(String name) {
+            return byName().getOrDefault(name, List.of());
+        }
 
         synchronized Map<String, List<FunctionDefinition>> byName() {
-            if (byName == null) { byName = load(); }
+            if (byName == null) {
+                byName = load();
+            }
             return byName;
         }
 
@@ -109,7 +145,12 @@ return new ResolvedCall(Objects.requireNonNull(originals.get(chosen)), call.argu
             for (Declaration declaration : Declarations.of(library)) {
                 for (Signature signature : Signature.parseAll(declaration.signature)) {
                     loaded.computeIfAbsent(signature.name(), name -> new ArrayList<>())
-                            .add(new FunctionDefinition(signature, declaration.kind, declaration.nullPolicy, declaration.volatility, declaration.implementation));
+                            .add(new FunctionDefinition(
+                                    signature,
+                                    declaration.kind,
+                                    declaration.nullPolicy,
+                                    declaration.volatility,
+                                    declaration.implementation));
                 }
             }
             return loaded;

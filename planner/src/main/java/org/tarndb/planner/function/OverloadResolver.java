@@ -1,20 +1,20 @@
 package org.tarndb.planner.function;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
-import org.tarndb.storage.error.ErrorCode;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.error.TarnException;
+import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
-import org.tarndb.storage.type.TypeKind;
-import java.time.ZoneOffset;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.DeclaredType.Concrete;
 import org.tarndb.planner.function.DeclaredType.Pseudo;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The choice of an overload for one call, following sections 10.2 and 10.3 of the PostgreSQL manual. */
 final class OverloadResolver {
@@ -29,45 +29,68 @@ final class OverloadResolver {
     /** Returns whether an overload matches so well that no other needs to be considered. */
     boolean matchesExactly(FunctionDefinition definition) {
         Signature signature = definition.signature();
-        if (!signature.acceptsCount(types.size())) { return false; }
+        if (!signature.acceptsCount(types.size())) {
+            return false;
+        }
         boolean infix = definition.isOperator() && types.size() == 2;
         for (int i = 0; i < types.size(); i++) {
-            if (!isSame(signature.typeOf(i), types.get(infix && isUnknown(i) ? 1 - i : i))) { return definition.isComparison(); }
+            if (!isSame(signature.typeOf(i), types.get(infix && isUnknown(i) ? 1 - i : i))) {
+                return definition.isComparison();
+            }
         }
         return true;
     }
 
     /** Returns the best overload, or null if none accepts the arguments. Throws if the choice is ambiguous. */
-    @Nullable FunctionDefinition choose(List<FunctionDefinition> overloads) {
-        List<FunctionDefinition> candidates = overloads.stream().filter(overload -> accepts(overload.signature())).toList();
+    @Nullable
+    FunctionDefinition choose(List<FunctionDefinition> overloads) {
+        List<FunctionDefinition> candidates = overloads.stream()
+                .filter(overload -> accepts(overload.signature()))
+                .toList();
         candidates = best(candidates, signature -> count(i -> isSame(signature.typeOf(i), types.get(i))));
-        candidates = best(candidates, signature -> count(i -> isSame(signature.typeOf(i), types.get(i))
-                || (isPreferred(signature.typeOf(i)) && category(signature.typeOf(i)) == Coercions.category(types.get(i)))));
-        if (candidates.size() > 1) { candidates = assumeKnownType(preferCategories(candidates)); }
+        candidates = best(
+                candidates,
+                signature -> count(i -> isSame(signature.typeOf(i), types.get(i))
+                        || (isPreferred(signature.typeOf(i))
+                                && category(signature.typeOf(i)) == Coercions.category(types.get(i)))));
         if (candidates.size() > 1) {
-            throw error(ErrorCode.AMBIGUOUS_FUNCTION, "is not unique").withHint("Could not choose a best candidate. You might need to add explicit type casts.");
+            candidates = assumeKnownType(preferCategories(candidates));
+        }
+        if (candidates.size() > 1) {
+            throw error(ErrorCode.AMBIGUOUS_FUNCTION, "is not unique")
+                    .withHint("Could not choose a best candidate. You might need to add explicit type casts.");
         }
         return candidates.isEmpty() ? null : candidates.get(0);
     }
 
     private boolean accepts(Signature signature) {
-        if (!signature.acceptsCount(types.size())) { return false; }
+        if (!signature.acceptsCount(types.size())) {
+            return false;
+        }
         List<SqlType> identical = polymorphicInputs(signature, false);
         for (int i = 0; i < types.size(); i++) {
             DeclaredType declared = signature.typeOf(i);
             boolean accepted = declared instanceof Concrete concrete
                     ? Coercions.isAllowed(types.get(i), concrete.type(), Coercions.Context.IMPLICIT)
-                    : isUnknown(i) ? declared != Pseudo.ANYENUM || !identical.isEmpty() : ((Pseudo) declared).accepts(types.get(i).kind());
-            if (!accepted) { return false; }
+                    : isUnknown(i)
+                            ? declared != Pseudo.ANYENUM || !identical.isEmpty()
+                            : ((Pseudo) declared).accepts(types.get(i).kind());
+            if (!accepted) {
+                return false;
+            }
         }
-        return identical.stream().distinct().count() <= 1 && Coercions.findCommonType(polymorphicInputs(signature, true)) != null;
+        return identical.stream().distinct().count() <= 1
+                && Coercions.findCommonType(polymorphicInputs(signature, true)) != null;
     }
 
     /** Returns the known element types at the parameters of the anycompatible family or of the anyelement family. */
     private List<SqlType> polymorphicInputs(Signature signature, boolean compatible) {
         List<SqlType> inputs = new ArrayList<>();
         for (int i = 0; i < types.size(); i++) {
-            if (signature.typeOf(i) instanceof Pseudo pseudo && pseudo != Pseudo.ANY && pseudo.isCompatible() == compatible && !isUnknown(i)) {
+            if (signature.typeOf(i) instanceof Pseudo pseudo
+                    && pseudo != Pseudo.ANY
+                    && pseudo.isCompatible() == compatible
+                    && !isUnknown(i)) {
                 SqlType type = types.get(i).unconstrained();
                 inputs.add(pseudo.isArray() && type.kind() == TypeKind.ARRAY ? type.element() : type);
             }
@@ -79,53 +102,95 @@ final class OverloadResolver {
     private List<FunctionDefinition> preferCategories(List<FunctionDefinition> candidates) {
         List<FunctionDefinition> kept = new ArrayList<>(candidates);
         for (int i : IntStream.range(0, types.size()).filter(this::isUnknown).toArray()) {
-            List<TypeKind> categories = candidates.stream().map(candidate -> category(candidate.signature().typeOf(i))).distinct().toList();
-            if (categories.size() > 1 && !categories.contains(TypeKind.TEXT)) { return candidates; }
+            List<TypeKind> categories = candidates.stream()
+                    .map(candidate -> category(candidate.signature().typeOf(i)))
+                    .distinct()
+                    .toList();
+            if (categories.size() > 1 && !categories.contains(TypeKind.TEXT)) {
+                return candidates;
+            }
             TypeKind chosen = categories.size() > 1 ? TypeKind.TEXT : categories.get(0);
-            kept.retainAll(best(candidates, signature -> category(signature.typeOf(i)) != chosen ? 0 : isPreferred(signature.typeOf(i)) ? 2 : 1));
+            kept.retainAll(best(
+                    candidates,
+                    signature ->
+                            category(signature.typeOf(i)) != chosen ? 0 : isPreferred(signature.typeOf(i)) ? 2 : 1));
         }
         return kept.isEmpty() ? candidates : kept;
     }
 
     /** If all known arguments have one type, keeps the candidates that would accept it for the unknown ones too. */
     private List<FunctionDefinition> assumeKnownType(List<FunctionDefinition> candidates) {
-        List<SqlType> known = types.stream().filter(type -> type.kind() != TypeKind.UNKNOWN).map(SqlType::unconstrained).distinct().toList();
-        if (known.size() != 1) { return candidates; }
+        List<SqlType> known = types.stream()
+                .filter(type -> type.kind() != TypeKind.UNKNOWN)
+                .map(SqlType::unconstrained)
+                .distinct()
+                .toList();
+        if (known.size() != 1) {
+            return candidates;
+        }
         OverloadResolver assumed = new OverloadResolver(name, Collections.nCopies(types.size(), known.get(0)));
         return best(candidates, signature -> assumed.accepts(signature) ? 1 : 0);
     }
 
     private static List<FunctionDefinition> best(List<FunctionDefinition> candidates, ToIntFunction<Signature> score) {
-        if (candidates.size() <= 1) { return candidates; }
-        int highest = candidates.stream().map(FunctionDefinition::signature).mapToInt(score).max().orElseThrow();
-        return candidates.stream().filter(candidate -> score.applyAsInt(candidate.signature()) == highest).toList();
+        if (candidates.size() <= 1) {
+            return candidates;
+        }
+        int highest = candidates.stream()
+                .map(FunctionDefinition::signature)
+                .mapToInt(score)
+                .max()
+                .orElseThrow();
+        return candidates.stream()
+                .filter(candidate -> score.applyAsInt(candidate.signature()) == highest)
+                .toList();
     }
 
-    private int count(IntPredicate test) { return (int) IntStream.range(0, types.size()).filter(test).count(); }
+    private int count(IntPredicate test) {
+        return (int) IntStream.range(0, types.size()).filter(test).count();
+    }
 
-    private boolean isUnknown(int argument) { return types.get(argument).kind() == TypeKind.UNKNOWN; }
+    private boolean isUnknown(int argument) {
+        return types.get(argument).kind() == TypeKind.UNKNOWN;
+    }
 
-    private static boolean isSame(DeclaredType declared, SqlType type) { return declared instanceof Concrete concrete && concrete.type().equals(type.unconstrained()); }
+    private static boolean isSame(DeclaredType declared, SqlType type) {
+        return declared instanceof Concrete concrete && concrete.type().equals(type.unconstrained());
+    }
 
-    private static TypeKind category(DeclaredType declared) { return declared instanceof Concrete concrete ? Coercions.category(concrete.type()) : TypeKind.UNKNOWN; }
+    private static TypeKind category(DeclaredType declared) {
+        return declared instanceof Concrete concrete ? Coercions.category(concrete.type()) : TypeKind.UNKNOWN;
+    }
 
-    private static boolean isPreferred(DeclaredType declared) { return declared instanceof Concrete concrete && concrete.type().kind() == category(declared); }
+    private static boolean isPreferred(DeclaredType declared) {
+        return declared instanceof Concrete concrete && concrete.type().kind() == category(declared);
+    }
 
     /** Determines the argument and result types for an overload that accepts the arguments. */
     ResolvedCall bind(FunctionDefinition definition) {
         Signature signature = definition.signature();
         List<ResolvedCall.Column> columns = new ArrayList<>();
         for (Signature.Parameter result : signature.results()) {
-            columns.add(new ResolvedCall.Column(Objects.requireNonNullElse(result.name(), name), instantiate(result.type(), signature)));
+            columns.add(new ResolvedCall.Column(
+                    Objects.requireNonNullElse(result.name(), name), instantiate(result.type(), signature)));
         }
         List<ResolvedCall.Default> defaults = new ArrayList<>();
         for (int i = types.size(); i < signature.parameters().size(); i++) {
             String text = signature.parameters().get(i).defaultText();
-            if (text == null) { break; }
+            if (text == null) {
+                break;
+            }
             SqlType type = instantiate(signature.typeOf(i), signature);
             defaults.add(new ResolvedCall.Default(type, type.parse(text, ZoneOffset.UTC)));
         }
-        return new ResolvedCall(definition, definition.isComparison() ? comparedTypes() : definition.isHypothetical() ? pairedTypes() : argumentTypes(signature), columns, defaults, List.of());
+        return new ResolvedCall(
+                definition,
+                definition.isComparison()
+                        ? comparedTypes()
+                        : definition.isHypothetical() ? pairedTypes() : argumentTypes(signature),
+                columns,
+                defaults,
+                List.of());
     }
 
     private List<SqlType> argumentTypes(Signature signature) {
@@ -133,10 +198,14 @@ final class OverloadResolver {
         SqlType target = SqlType.UNKNOWN;
         for (int i = 0; i < types.size(); i++) {
             DeclaredType declared = signature.typeOf(i);
-            if (i < signature.parameters().size()) { target = instantiate(declared, signature); }
+            if (i < signature.parameters().size()) {
+                target = instantiate(declared, signature);
+            }
             SqlType type = types.get(i);
-            boolean unchanged = declared == Pseudo.ANY ? !isUnknown(i)
-                    : type.unconstrained().equals(target) || (type.kind() == TypeKind.VARCHAR && target.kind() == TypeKind.TEXT);
+            boolean unchanged = declared == Pseudo.ANY
+                    ? !isUnknown(i)
+                    : type.unconstrained().equals(target)
+                            || (type.kind() == TypeKind.VARCHAR && target.kind() == TypeKind.TEXT);
             targets.add(unchanged ? type : target);
         }
         return targets;
@@ -145,39 +214,63 @@ final class OverloadResolver {
     /** Returns the operand types of a comparison. Scalars are not cast, because a cast would prevent the use of an index. */
     private List<SqlType> comparedTypes() {
         SqlType common = Coercions.findCommonType(types);
-if (common == null && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) { return List.of(SqlType.INTERVAL, SqlType.INTERVAL); }
-        if (common == null || !common.isComparable()) { throw undefined(); }
+        if (common == null
+                && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) {
+            return List.of(SqlType.INTERVAL, SqlType.INTERVAL);
+        }
+        if (common == null || !common.isComparable()) {
+            throw undefined();
+        }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;
         List<SqlType> targets = new ArrayList<>();
         for (SqlType type : types) {
-            boolean converted = type.kind() == TypeKind.UNKNOWN || (nested && !type.unconstrained().equals(common.unconstrained()));
+            boolean converted = type.kind() == TypeKind.UNKNOWN
+                    || (nested && !type.unconstrained().equals(common.unconstrained()));
             targets.add(converted ? common : type);
         }
         return targets;
     }
 
     /** Gives each direct argument of a hypothetical-set aggregate the same type as its sort key. */
-private List<SqlType> pairedTypes() { if (types.size() % 2 != 0) { throw undefined(); } int keys = types.size() / 2;
-return IntStream.range(0, types.size()).mapToObj(i -> Coercions.commonType("WITHIN GROUP", List.of(types.get(keys + i % keys), types.get(i % keys)))).toList(); }
+    private List<SqlType> pairedTypes() {
+        if (types.size() % 2 != 0) {
+            throw undefined();
+        }
+        int keys = types.size() / 2;
+        return IntStream.range(0, types.size())
+                .mapToObj(i ->
+                        Coercions.commonType("WITHIN GROUP", List.of(types.get(keys + i % keys), types.get(i % keys))))
+                .toList();
+    }
 
-private SqlType instantiate(DeclaredType declared, Signature signature) {
-        if (!(declared instanceof Pseudo pseudo)) { return ((Concrete) declared).type(); }
+    private SqlType instantiate(DeclaredType declared, Signature signature) {
+        if (!(declared instanceof Pseudo pseudo)) {
+            return ((Concrete) declared).type();
+        }
         // Concatenation casts its operand, which also makes a dependency on the time zone visible.
-if (pseudo == Pseudo.ANY || (pseudo == Pseudo.ANYNONARRAY && name.equals("||"))) { return SqlType.TEXT; }
+        if (pseudo == Pseudo.ANY || (pseudo == Pseudo.ANYNONARRAY && name.equals("||"))) {
+            return SqlType.TEXT;
+        }
         List<SqlType> inputs = polymorphicInputs(signature, pseudo.isCompatible());
         if (inputs.isEmpty() && !pseudo.isCompatible()) {
-            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");
+            throw new TarnException(
+                    ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");
         }
         SqlType element = Coercions.commonType(name, inputs);
         return pseudo.isArray() ? SqlType.array(element) : element;
     }
 
-    TarnException undefined() { return error(ErrorCode.UNDEFINED_FUNCTION, "does not exist").withHint("You might need to add explicit type casts."); }
+    TarnException undefined() {
+        return error(ErrorCode.UNDEFINED_FUNCTION, "does not exist")
+                .withHint("You might need to add explicit type casts.");
+    }
 
     private TarnException error(ErrorCode code, String problem) {
         List<String> words = new ArrayList<>();
         types.forEach(type -> words.add(type.unconstrained().toString()));
-        if (!Signature.isOperator(name) || words.isEmpty()) { return new TarnException(code, "function " + name + "(" + String.join(", ", words) + ") " + problem); }
+        if (!Signature.isOperator(name) || words.isEmpty()) {
+            return new TarnException(code, "function " + name + "(" + String.join(", ", words) + ") " + problem);
+        }
         words.add(words.size() - 1, name);
         return new TarnException(code, "operator " + problem + ": " + String.join(" ", words));
     }

@@ -11,7 +11,12 @@ import org.tarndb.storage.type.SqlType;
  * @param defaults the values of omitted arguments
  * @param positions the parameter index of each argument and default, or empty if they are in order
  */
-public record ResolvedCall(FunctionDefinition definition, List<SqlType> argumentTypes, List<Column> columns, List<Default> defaults, List<Integer> positions) {
+public record ResolvedCall(
+        FunctionDefinition definition,
+        List<SqlType> argumentTypes,
+        List<Column> columns,
+        List<Default> defaults,
+        List<Integer> positions) {
     /** A result column. */
     public record Column(String name, SqlType type) {}
 
@@ -20,9 +25,15 @@ public record ResolvedCall(FunctionDefinition definition, List<SqlType> argument
 
     /** Returns the type of the result, which is a row type if there are several columns. */
     public SqlType resultType() {
-        return columns.size() == 1 ? columns.get(0).type() : SqlType.row(columns.stream().map(column -> new SqlType.Field(column.name(), column.type())).toList());
+        return columns.size() == 1
+                ? columns.get(0).type()
+                : SqlType.row(columns.stream()
+                        .map(column -> new SqlType.Field(column.name(), column.type()))
+                        .toList());
     }
 
     /** Returns the intrinsic that implements the overload, or else its definition. */
-    public Function function() { return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition; }
+    public Function function() {
+        return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition;
+    }
 }

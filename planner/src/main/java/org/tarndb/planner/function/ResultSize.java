@@ -17,7 +17,8 @@ public final class ResultSize {
      */
     public static int check(long length) {
         if (length > MAX) {
-            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large").withDetail("The result needs a length of " + length + ", but the maximum is " + MAX + ".");
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large")
+                    .withDetail("The result needs a length of " + length + ", but the maximum is " + MAX + ".");
         }
         return (int) length;
     }

@@ -6,5 +6,6 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface ScalarFunction {
     /** Returns the result for one row, in the internal form of the result type. Must not retain {@code arguments}. */
-    @Nullable Object apply(Arguments arguments);
+    @Nullable
+    Object apply(Arguments arguments);
 }

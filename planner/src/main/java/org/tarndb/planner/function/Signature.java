@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 record Signature(String name, List<Parameter> parameters, int required, boolean variadic, List<Parameter> results) {
     /** An input parameter or a result column. */
-    record Parameter(int position,@Nullable String name, DeclaredType type, @Nullable String defaultText) {}
+    record Parameter(
+            int position,
+            @Nullable String name,
+            DeclaredType type,
+            @Nullable String defaultText) {}
 
     /** Parses a declaration into one signature for each alternative, alias and value of {@code T}. */
     static List<Signature> parseAll(String text) {
@@ -21,7 +25,9 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
         for (String alternative : split(text, ";")) {
             int open = alternative.indexOf('(');
             int close = alternative.indexOf(") -> ");
-            if (open < 1 || close < open) { throw new IllegalArgumentException("invalid function signature \"" + alternative + "\""); }
+            if (open < 1 || close < open) {
+                throw new IllegalArgumentException("invalid function signature \"" + alternative + "\"");
+            }
             String parameters = alternative.substring(open + 1, close);
             List<String> resultAndTypes = split(alternative.substring(close + ") -> ".length()), " for ");
             for (String type : resultAndTypes.size() > 1 ? split(resultAndTypes.get(1), ",") : List.of("T")) {
@@ -42,17 +48,24 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             required += optional ? 0 : 1;
             parameters.add(parameter(parameters.size(), item, typeArgument));
         }
-        String columns = result.startsWith("table(") ? result.substring("table(".length(), result.length() - 1) : result.replace("setof ", "");
+        String columns = result.startsWith("table(")
+                ? result.substring("table(".length(), result.length() - 1)
+                : result.replace("setof ", "");
         List<Parameter> results = new ArrayList<>();
-        for (String column : split(columns, ",")) { results.add(parameter(results.size(), column, typeArgument)); }
+        for (String column : split(columns, ",")) {
+            results.add(parameter(results.size(), column, typeArgument));
+        }
         return new Signature(name, parameters, required, parameterList.contains("..."), results);
     }
 
     private static Parameter parameter(int position, String text, String typeArgument) {
         List<String> sides = split(text, "=");
-        List<String> words = split(sides.get(0).replace("...", "").replace("[", "").replace("]", ""), " ");
+        List<String> words =
+                split(sides.get(0).replace("...", "").replace("[", "").replace("]", ""), " ");
         String type = words.get(words.size() - 1).replace("T", typeArgument);
-        return new Parameter(position,words.size() > 1 ? words.get(0) : null,
+        return new Parameter(
+                position,
+                words.size() > 1 ? words.get(0) : null,
                 DeclaredType.parse(sides.get(0).contains("[]") ? type.concat("[]") : type),
                 sides.size() > 1 ? sides.get(1).replace("'", "") : null);
     }
@@ -64,28 +77,45 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             int found = text.indexOf(separator, start);
             int end = found < 0 ? text.length() : found;
             String part = text.substring(start, end).trim();
-            if (!part.isEmpty()) { parts.add(part); }
+            if (!part.isEmpty()) {
+                parts.add(part);
+            }
             start = end + separator.length();
         }
         return parts;
     }
 
-    static boolean isOperator(String name) { return !name.isEmpty() && "+-*/<>=~!@#%^&|`?".indexOf(name.charAt(0)) >= 0; }
+    static boolean isOperator(String name) {
+        return !name.isEmpty() && "+-*/<>=~!@#%^&|`?".indexOf(name.charAt(0)) >= 0;
+    }
 
     /** Moves named parameters into call order. Returns null if a name is unknown or an omitted parameter has no default. */
-@Nullable Signature reorder(int positional, List<String> names) {
-int count = positional + names.size();
-if (variadic || count > parameters.size()) { return null; }
-List<Parameter> ordered = new ArrayList<>(parameters.subList(0, positional));
-List<Parameter> rest = new ArrayList<>(parameters.subList(positional, parameters.size()));
-for (String given : names) {
-int index = rest.stream().map(Parameter::name).toList().indexOf(given);
-if (index < 0) { return null; }
-ordered.add(rest.remove(index)); }
-ordered.addAll(rest);
-return rest.stream().allMatch(omitted -> omitted.defaultText != null) ? new Signature(name, ordered, count, false, results) : null; }
+    @Nullable
+    Signature reorder(int positional, List<String> names) {
+        int count = positional + names.size();
+        if (variadic || count > parameters.size()) {
+            return null;
+        }
+        List<Parameter> ordered = new ArrayList<>(parameters.subList(0, positional));
+        List<Parameter> rest = new ArrayList<>(parameters.subList(positional, parameters.size()));
+        for (String given : names) {
+            int index = rest.stream().map(Parameter::name).toList().indexOf(given);
+            if (index < 0) {
+                return null;
+            }
+            ordered.add(rest.remove(index));
+        }
+        ordered.addAll(rest);
+        return rest.stream().allMatch(omitted -> omitted.defaultText != null)
+                ? new Signature(name, ordered, count, false, results)
+                : null;
+    }
 
-boolean acceptsCount(int count) { return count >= required && (variadic || count <= parameters.size()); }
+    boolean acceptsCount(int count) {
+        return count >= required && (variadic || count <= parameters.size());
+    }
 
-    DeclaredType typeOf(int argument) { return parameters.get(Math.min(argument, parameters.size() - 1)).type(); }
+    DeclaredType typeOf(int argument) {
+        return parameters.get(Math.min(argument, parameters.size() - 1)).type();
+    }
 }

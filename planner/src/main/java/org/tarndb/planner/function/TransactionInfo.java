@@ -1,10 +1,10 @@
 package org.tarndb.planner.function;
 
+import java.time.Instant;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
-import java.time.Instant;
-import org.jspecify.annotations.Nullable;
-import java.util.Random;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -15,31 +15,50 @@ public interface TransactionInfo {
     TransactionInfo NONE = new TransactionInfo() {};
 
     /** Returns the current transaction ID, or null for an auto-commit query, which runs without a transaction. */
-    default @Nullable String currentId() { return null; }
+    default @Nullable String currentId() {
+        return null;
+    }
 
     /**
      * Returns {@code committed}, {@code rolled back}, {@code in progress} or {@code unknown}.
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the ID is malformed
      */
-    default String status(String id) { return "unknown"; }
+    default String status(String id) {
+        return "unknown";
+    }
 
     /** Returns the start of the transaction, which in auto-commit mode is the start of the statement. */
-    default Instant transactionTime(Instant statementTime) { return statementTime; }
+    default Instant transactionTime(Instant statementTime) {
+        return statementTime;
+    }
 
     /** Returns the value of a setting, or null if there is no such setting. */
-    default @Nullable String setting(String name) { return null; }
+    default @Nullable String setting(String name) {
+        return null;
+    }
 
     /** Changes a setting, or resets it if the value is null, and returns its new value. */
-    default @Nullable String set(String name, @Nullable String value, boolean local) { throw noSession(); }
+    default @Nullable String set(String name, @Nullable String value, boolean local) {
+        throw noSession();
+    }
 
-    default Env env() { throw noSession(); }
+    default Env env() {
+        throw noSession();
+    }
 
     /** Returns the generator behind {@code random} and {@code setseed}. */
-    default Random random() { throw noSession(); }
+    default Random random() {
+        throw noSession();
+    }
 
     /** Returns the current time in epoch microseconds, adjusted to be greater than the previous result. */
-    default long ascendingMicros() { throw noSession(); }
+    default long ascendingMicros() {
+        throw noSession();
+    }
 
-    private static TarnException noSession() { return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "volatile functions are not supported in this context"); }
+    private static TarnException noSession() {
+        return new TarnException(
+                ErrorCode.FEATURE_NOT_SUPPORTED, "volatile functions are not supported in this context");
+    }
 }

@@ -1,14 +1,14 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.env.Env;
-import org.tarndb.storage.error.ErrorCode;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Random;
-import org.tarndb.storage.error.TarnException;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements TransactionInfo {
@@ -16,30 +16,55 @@ final class FunctionServices implements TransactionInfo {
     private @Nullable Random random;
     private long lastMicros;
 
-    FunctionServices(DefaultSession session) { this.session = session; }
+    FunctionServices(DefaultSession session) {
+        this.session = session;
+    }
 
-    @Override public @Nullable String currentId() { return session.transaction().currentId(); }
+    @Override
+    public @Nullable String currentId() {
+        return session.transaction().currentId();
+    }
 
-    @Override public String status(String id) { return session.transaction().status(id); }
+    @Override
+    public String status(String id) {
+        return session.transaction().status(id);
+    }
 
-    @Override public Instant transactionTime(Instant statementTime) { return Objects.requireNonNullElse(session.transaction().startTime(), statementTime); }
+    @Override
+    public Instant transactionTime(Instant statementTime) {
+        return Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
+    }
 
-    @Override public @Nullable String setting(String name) { return session.setting(name); }
+    @Override
+    public @Nullable String setting(String name) {
+        return session.setting(name);
+    }
 
-    @Override public @Nullable String set(String name, @Nullable String value, boolean local) {
-        if (local || name.equals("autocommit")) { throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "set_config cannot make this change to \"" + name + "\""); }
+    @Override
+    public @Nullable String set(String name, @Nullable String value, boolean local) {
+        if (local || name.equals("autocommit")) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "set_config cannot make this change to \"" + name + "\"");
+        }
         session.set(name, value);
         return setting(name);
     }
 
-    @Override public Env env() { return session.engine().database().env(); }
+    @Override
+    public Env env() {
+        return session.engine().database().env();
+    }
 
-    @Override public Random random() {
-        if (random == null) { random = new Random(env().entropy().nextLong()); }
+    @Override
+    public Random random() {
+        if (random == null) {
+            random = new Random(env().entropy().nextLong());
+        }
         return random;
     }
 
-    @Override public long ascendingMicros() {
+    @Override
+    public long ascendingMicros() {
         lastMicros = Math.max(lastMicros + 1, DateTimes.toMicros(env().clock().now()));
         return lastMicros;
     }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.SessionSavepoint;
-import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -28,7 +27,7 @@ import org.tarndb.txn.view.ReadView;
  * transaction (ISO/IEC 9075-2, subclause 4.41.3). A block instead rejects statements until COMMIT or ROLLBACK, so that
  * the rest of a script does not run outside its intended transaction.
  */
-final class SessionTransaction  {
+final class SessionTransaction {
     private final Database database;
     private final RowEvaluator rowEvaluator;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
@@ -47,7 +46,8 @@ final class SessionTransaction  {
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
     private @Nullable Transaction implicit;
 
-    private @Nullable Instant startTime; private boolean inBlock;
+    private @Nullable Instant startTime;
+    private boolean inBlock;
     /** The error that aborted the current transaction block, or null. */
     private @Nullable TarnException blockFailure;
 
@@ -187,7 +187,8 @@ final class SessionTransaction  {
         if (transaction == null) {
             transaction = beginNew();
             transaction.register();
-            open = transaction; startTime = database.env().clock().now();
+            open = transaction;
+            startTime = database.env().clock().now();
         }
         return transaction;
     }
@@ -231,9 +232,13 @@ final class SessionTransaction  {
     }
 
     /** Returns the wall-clock start of the open transaction, or null if there is none. */
-@Nullable Instant startTime() { return open == null ? null : startTime; }
+    @Nullable
+    Instant startTime() {
+        return open == null ? null : startTime;
+    }
 
-@Nullable String currentId() {
+    @Nullable
+    String currentId() {
         Transaction transaction = open != null ? open : implicit;
         if (transaction == null) {
             return null;

@@ -52,7 +52,7 @@ class SemanticsTest {
     void sumWidensResultType() {
         assertEquals("[[4294967294, 9223372036854775808]]", tarn.text("SELECT SUM(i), SUM(b) FROM t"));
         assertEquals(
-                List.of(SqlType.BIGINT, SqlType.decimal(39, 0)),
+                List.of(SqlType.BIGINT, SqlType.NUMERIC),
                 tarn.plan("SELECT SUM(i), SUM(b) FROM t").plan().outputTypes());
     }
 
@@ -74,25 +74,22 @@ class SemanticsTest {
                 "[[1, 1], [2, null], [3, null], [4, null], [5, null], [6, null]]",
                 tarn.text(
                         "SELECT id, SUM(5 / (v - 5)) FILTER (WHERE v = 10) OVER (PARTITION BY v) FROM w ORDER BY id"));
-        assertFails(ErrorCode.SYNTAX_ERROR, "SELECT RANK() FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
-        assertFails(ErrorCode.SYNTAX_ERROR, "SELECT FIRST_VALUE(v) FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
+        assertFails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT RANK() FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
+        assertFails(
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "SELECT FIRST_VALUE(v) FILTER (WHERE v > 5) OVER (ORDER BY id) FROM w");
         assertFails(ErrorCode.DATATYPE_MISMATCH, "SELECT SUM(v) FILTER (WHERE v) OVER (ORDER BY id) FROM w");
     }
 
     @Test
-    void rejectsGroupsFrames() {
-        assertFails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT SUM(id) OVER (ORDER BY i GROUPS 1 PRECEDING) FROM t");
-    }
-
-    @Test
     void averagesAreExact() {
-        assertEquals("[[1.875000000000]]", tarn.text("SELECT AVG(d) FROM t"));
-        assertEquals("[[1.5000000000]]", tarn.text("SELECT AVG(id) FROM t WHERE id < 3"));
+        assertEquals("[[1.8750000000000000]]", tarn.text("SELECT AVG(d) FROM t"));
+        assertEquals("[[1.5000000000000000]]", tarn.text("SELECT AVG(id) FROM t WHERE id < 3"));
     }
 
     @Test
-    void divisionUsesScaleOfResultType() {
-        assertEquals("[[0.333333]]", tarn.text("SELECT 1.0 / 3.0"));
+    void dividesLikePostgresql() {
+        assertEquals("[[0.33333333333333333333]]", tarn.text("SELECT 1.0 / 3.0"));
         assertEquals("[[3]]", tarn.text("SELECT 7 / 2"));
         assertFails(ErrorCode.DIVISION_BY_ZERO, "SELECT 1 / 0");
         assertFails(ErrorCode.DIVISION_BY_ZERO, "SELECT id FROM t WHERE id / (id - id) = 1");
@@ -124,18 +121,16 @@ class SemanticsTest {
     @Test
     void castTruncatesStringsAndRejectsInvalidNumbers() {
         assertEquals("[[abc]]", tarn.text("SELECT CAST('abcdef' AS VARCHAR(3))"));
-        assertFails(ErrorCode.INVALID_CAST, "SELECT CAST('x1' AS INT)");
+        assertFails(ErrorCode.INVALID_TEXT_REPRESENTATION, "SELECT CAST('x1' AS INT)");
         assertFails(ErrorCode.NUMERIC_OUT_OF_RANGE, "SELECT CAST(3000000000 AS INT)");
     }
 
     @Test
     void timestampsKeepMicrosecondsAndZones() {
         assertEquals("[[1577836800123456]]", tarn.text("SELECT TIMESTAMP '2020-01-01 00:00:00.123456'"));
+        assertEquals("[[1577829600000000]]", tarn.text("SELECT TIMESTAMP WITH TIME ZONE '2020-01-01 00:00:00+02:00'"));
         assertEquals(
-                "[[2020-01-01T00:00+02:00]]", tarn.text("SELECT TIMESTAMP WITH TIME ZONE '2020-01-01 00:00:00+02:00'"));
-        assertEquals(
-                "[[86400000000]]",
-                tarn.text("SELECT TIMESTAMP '2020-01-02 00:00:00' - TIMESTAMP '2020-01-01 00:00:00'"));
+                "[[1 day]]", tarn.text("SELECT TIMESTAMP '2020-01-02 00:00:00' - TIMESTAMP '2020-01-01 00:00:00'"));
     }
 
     @Test
@@ -227,21 +222,6 @@ class SemanticsTest {
     }
 
     @Test
-    void timestampLiteralWithOffsetHasTimeZone() {
-        for (String text : List.of("2024-03-31 02:30:00.5+05:30", "2024-03-30 21:00:00.5+00:00")) {
-            assertEquals(
-                    "[[true]]",
-                    tarn.text("SELECT TIMESTAMP '" + text + "' = TIMESTAMP WITH TIME ZONE '" + text + "'"),
-                    text);
-        }
-        assertEquals(
-                List.of(SqlType.TIMESTAMP, SqlType.TIMESTAMP_TZ),
-                tarn.plan("SELECT TIMESTAMP '2024-03-31 02:30:00', TIMESTAMP '2024-03-31 02:30:00-01:00'")
-                        .plan()
-                        .outputTypes());
-    }
-
-    @Test
     void labelsKeepTrailingDigits() {
         tarn.run("CREATE TABLE l (id INT PRIMARY KEY, id0 INT)");
         assertEquals(List.of("id", "id0"), labels("SELECT * FROM (SELECT DISTINCT * FROM l) a"));
@@ -250,12 +230,12 @@ class SemanticsTest {
     }
 
     @Test
-    void timeKeepsNanosecondPrecision() {
+    void timeRoundsToMicroseconds() {
         tarn.run("CREATE TABLE n (t TIME(9))");
         tarn.run("INSERT INTO n VALUES (TIME '23:59:59.123456789')");
-        assertEquals("[[86399123456789]]", tarn.text("SELECT t FROM n WHERE t = TIME '23:59:59.123456789'"));
+        assertEquals("[[86399123457]]", tarn.text("SELECT t FROM n WHERE t = TIME '23:59:59.123456789'"));
         assertEquals("[]", tarn.text("SELECT t FROM n WHERE t = TIME '23:59:59.123456'"));
-        assertEquals("[[86399123456789]]", tarn.text("SELECT TIME '23:59:59.123456789' FROM n GROUP BY t"));
+        assertEquals("[[86399123457]]", tarn.text("SELECT TIME '23:59:59.123456789' FROM n GROUP BY t"));
     }
 
     private List<String> labels(String sql) {

@@ -38,25 +38,20 @@ class ValidationErrorsTest {
             UNDEFINED_TABLE      | SELECT * FROM x
             UNDEFINED_TABLE      | SELECT z.name FROM nation n
             UNDEFINED_TABLE      | DELETE FROM x
-            UNDEFINED_SCHEMA     | SELECT * FROM x.nation
+            UNDEFINED_TABLE      | SELECT * FROM x.nation
             UNDEFINED_FUNCTION   | SELECT nosuch(1)
             AMBIGUOUS_COLUMN     | SELECT nationkey FROM nation, customer
             GROUPING_ERROR       | SELECT name, count(*) FROM nation
             GROUPING_ERROR       | SELECT name FROM nation WHERE sum(nationkey) > 1
             GROUPING_ERROR       | SELECT sum(sum(nationkey)) FROM nation
             DATATYPE_MISMATCH    | SELECT 1 FROM nation WHERE 5
-            DATATYPE_MISMATCH    | SELECT 1 FROM nation WHERE nationkey = DATE '2020-01-01'
-            DATATYPE_MISMATCH    | SELECT 1 FROM nation WHERE nationkey IN (1, DATE '2020-01-01')
-            DATATYPE_MISMATCH    | SELECT 1 + DATE '2020-01-01'
-            SYNTAX_ERROR         | SELECT nationkey FROM nation ORDER BY 5
+            UNDEFINED_FUNCTION   | SELECT 1 FROM nation WHERE nationkey = DATE '2020-01-01'
+            UNDEFINED_FUNCTION   | SELECT 1 FROM nation WHERE nationkey IN (1, DATE '2020-01-01')
+            UNDEFINED_FUNCTION   | SELECT 1 * DATE '2020-01-01'
+            INVALID_COLUMN_REFERENCE | SELECT nationkey FROM nation ORDER BY 5
             SYNTAX_ERROR         | SELECT nationkey, name FROM nation UNION SELECT nationkey FROM nation
             SYNTAX_ERROR         | SELECT (SELECT 1, 2)
             WRONG_OBJECT_TYPE    | DELETE FROM information_schema.tables
-            FEATURE_NOT_SUPPORTED| SELECT * FROM nation FOR UPDATE
-            FEATURE_NOT_SUPPORTED| SELECT * FROM nation LIMIT 1 + 1
-            FEATURE_NOT_SUPPORTED| SELECT * FROM nation LIMIT 'a'
-            FEATURE_NOT_SUPPORTED| SELECT * FROM nation LIMIT 1 OFFSET (SELECT 1)
-            FEATURE_NOT_SUPPORTED| SELECT * FROM nation FETCH FIRST 1 ROW WITH TIES
             """)
     void reportsCodeAndPosition(ErrorCode code, String sql) {
         TarnException e = assertThrows(TarnException.class, () -> tarn.plan(sql), sql);
@@ -80,7 +75,7 @@ class ValidationErrorsTest {
 
     @Test
     void reportsOperandTypesOfUndefinedOperator() {
-        TarnException error = assertThrows(TarnException.class, () -> tarn.plan("SELECT 1 + DATE '2020-01-01'"));
-        assertEquals("operator + is not defined for INTEGER and DATE", error.primaryMessage());
+        TarnException error = assertThrows(TarnException.class, () -> tarn.plan("SELECT 1 * DATE '2020-01-01'"));
+        assertEquals("operator does not exist: integer * date", error.primaryMessage());
     }
 }

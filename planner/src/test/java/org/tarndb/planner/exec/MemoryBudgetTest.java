@@ -1,11 +1,5 @@
 package org.tarndb.planner.exec;
 
-import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.function.AggregateFunction;
-import org.tarndb.planner.exec.window.Window;
-import org.tarndb.planner.exec.window.WindowCall;
-import org.tarndb.planner.exec.window.WindowFrame;
-import org.tarndb.planner.function.WindowFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,10 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.exec.window.Window;
+import org.tarndb.planner.exec.window.WindowCall;
+import org.tarndb.planner.exec.window.WindowFrame;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -53,7 +53,9 @@ class MemoryBudgetTest {
     }
 
     private static void assertFails(Plan plan, long memoryBytes) {
-        ExecutionContext context = PlanRunner.context(memoryBytes); TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context)); assertEquals(0, context.memory().usedBytes());
+        ExecutionContext context = PlanRunner.context(memoryBytes);
+        TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context));
+        assertEquals(0, context.memory().usedBytes());
         assertEquals(ErrorCode.OUT_OF_MEMORY, e.code());
         assertFalse(String.valueOf(e.getMessage()).contains("limit of the query"), e.getMessage());
     }
@@ -89,16 +91,31 @@ class MemoryBudgetTest {
     }
 
     /** The inner node reserves its heap when it opens, and releases it only if it is closed. */
-@Test void topNClosesInputIfItCannotOpen() { assertFails(topN(topN(numbers(10), 5), 100_000), 300 * KIB); }
+    @Test
+    void topNClosesInputIfItCannotOpen() {
+        assertFails(topN(topN(numbers(10), 5), 100_000), 300 * KIB);
+    }
 
-@Test void windowReleasesOnlyWhatItReserved() { WindowCall rank = new WindowCall(WindowFunction.RANK, List.of(), null, WindowFrame.DEFAULT, false, SqlType.BIGINT); assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(rank)), 10 * KIB); }
+    @Test
+    void windowReleasesOnlyWhatItReserved() {
+        WindowCall rank =
+                new WindowCall(WindowFunction.RANK, List.of(), null, WindowFrame.DEFAULT, false, SqlType.BIGINT);
+        assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(rank)), 10 * KIB);
+    }
 
-@Test void windowChargesRunningArrays() { AggregateCall collect = AggregateCall.of(AggregateFunction.ARRAY_AGG, SqlType.array(SqlType.BIGINT), 0);
-WindowCall call = new WindowCall(WindowFunction.AGGREGATE, List.of(0), collect, WindowFrame.DEFAULT, false, collect.type());
-assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(call)), 300 * KIB);
-assertEquals(1024, run(new Window(numbers(1024), List.of(), List.of(), List.of(call)), 300 * KIB).size()); }
+    @Test
+    void windowChargesRunningArrays() {
+        AggregateCall collect = AggregateCall.of(AggregateFunction.ARRAY_AGG, SqlType.array(SqlType.BIGINT), 0);
+        WindowCall call = new WindowCall(
+                WindowFunction.AGGREGATE, List.of(0), collect, WindowFrame.DEFAULT, false, collect.type());
+        assertFails(new Window(numbers(1024), List.of(), BY_FIRST, List.of(call)), 300 * KIB);
+        assertEquals(
+                1024,
+                run(new Window(numbers(1024), List.of(), List.of(), List.of(call)), 300 * KIB)
+                        .size());
+    }
 
-private static Plan topN(Plan input, long rows) {
+    private static Plan topN(Plan input, long rows) {
         return TopN.of(input, BY_FIRST, null, new Literal(SqlType.BIGINT, rows), false, rows);
     }
 

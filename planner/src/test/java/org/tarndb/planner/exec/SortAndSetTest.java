@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec;
 
-import org.tarndb.planner.function.Intrinsic;
-import java.util.UUID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +38,12 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -133,7 +133,9 @@ class SortAndSetTest {
 
     /** Uses keys that are equal, differ within the 64-bit sort prefix, or differ only after it. */
     @ParameterizedTest
-    @EnumSource(names = "NULL", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(
+            names = {"UNKNOWN", "JSON", "JSONB", "ENUM", "ARRAY", "ROW"},
+            mode = EnumSource.Mode.EXCLUDE)
     void sortOrderMatchesComparisonForEveryType(TypeKind kind) {
 
         SqlType type = kind == TypeKind.DECIMAL
@@ -160,6 +162,7 @@ class SortAndSetTest {
         String text = parts[random.nextInt(7)] + "bc" + parts[random.nextInt(7)] + parts[random.nextInt(7)];
         return switch (type.kind()) {
             case BOOLEAN -> wide;
+            case INTERVAL -> new Interval((int) small, random.nextInt(61) - 30, small);
             case REAL, DOUBLE_PRECISION ->
                 new double[] {0.0, -0.0, 1e300, -1e-300, Double.NaN, Double.NEGATIVE_INFINITY}[random.nextInt(6)];
             case DECIMAL ->

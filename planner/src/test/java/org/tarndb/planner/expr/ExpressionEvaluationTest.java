@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
@@ -129,7 +128,8 @@ class ExpressionEvaluationTest {
         assertEquals("TRUE FALSE", evaluate(new InSet(X, List.of(ONE_OVER_X, ZERO)), rows(1L, 2L)));
         assertEquals(
                 "FALSE TRUE NULL",
-                evaluate(Call.of(Intrinsic.NOT, SqlType.BOOLEAN, new InSet(X, List.of(ONE, ZERO))), rows(1L, 7L, null)));
+                evaluate(
+                        Call.of(Intrinsic.NOT, SqlType.BOOLEAN, new InSet(X, List.of(ONE, ZERO))), rows(1L, 7L, null)));
     }
 
     @Test

@@ -1,14 +1,10 @@
 package org.tarndb.planner.expr;
 
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.Function;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
@@ -49,8 +45,6 @@ final class TestExpressions {
         return new Literal(type, Casts.cast(text, SqlType.VARCHAR, type, TestContext.ZONE));
     }
 
-    
-
     /** Evaluates an expression and returns the formatted value, or the SQLSTATE if it fails. */
     static String evaluate(Expr expr) {
         try {
@@ -60,10 +54,9 @@ final class TestExpressions {
         }
     }
 
-    
-
     static String print(SqlType type, @Nullable Object value) {
-        String text = type.format(value, ZoneOffset.UTC);
-        return text == null ? "NULL" : text;
+        return value == null || value instanceof Boolean
+                ? type.literal(value).toUpperCase(Locale.ROOT)
+                : type.format(value, ZoneOffset.UTC);
     }
 }

@@ -64,7 +64,7 @@ class DdlTest {
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "DROP SCHEMA s");
         client.run("SET SCHEMA public");
         client.run("DROP SCHEMA s CASCADE");
-        client.fails(ErrorCode.UNDEFINED_SCHEMA, "SELECT * FROM s.t");
+        client.fails(ErrorCode.UNDEFINED_TABLE, "SELECT * FROM s.t");
     }
 
     @Test

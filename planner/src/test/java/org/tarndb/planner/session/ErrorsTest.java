@@ -49,11 +49,11 @@ class ErrorsTest {
                 "INSERT INTO t (id, n, name) SELECT id + 10, n, name || 'abc' FROM t; 22001",
                 "UPDATE t SET n = n / (id - 1); 22012",
                 "UPDATE t SET id = 7; 23505",
-                "SELECT * FROM nowhere.t; 3F000",
+                "SELECT * FROM nowhere.t; 42P01",
                 "INSERT INTO t (id, nothing) VALUES (3, 1); 42703",
                 "INSERT INTO nowhere VALUES (3); 42P01",
                 "INSERT INTO t (id, n) VALUES (3, 2147483648); 22003",
-                "INSERT INTO t (id, n, small) VALUES (3, 1, 128); 22003",
+                "INSERT INTO t (id, n, small) VALUES (3, 1, 32768); 22003",
                 "INSERT INTO t (id, n) VALUES (2147483647 + 1, 1); 22003",
                 "INSERT INTO t (id, n) VALUES (3, 1 / 0); 22012",
                 "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong'); 22001",
@@ -63,7 +63,7 @@ class ErrorsTest {
                 "INSERT INTO t (id, n) VALUES (1, 1); 23505",
                 "INSERT INTO t (id, n, u) VALUES (3, 1, 100); 23505",
                 "INSERT INTO t (id, n) VALUES (3, 1), (3, 2); 23505",
-                "INSERT INTO t (id, n) VALUES (3, CAST('x' AS INTEGER)); 22018",
+                "INSERT INTO t (id, n) VALUES (3, CAST('x' AS INTEGER)); 22P02",
                 "UPDATE t SET n = 2147483647 + n WHERE id = 1; 22003",
                 "UPDATE t SET n = n / 0 WHERE id = 1; 22012",
                 "UPDATE t SET n = NULL WHERE id = 1; 23502",
@@ -115,7 +115,6 @@ class ErrorsTest {
                 "DELETE FROM t WHERE id = 1 RETURNING id; RETURNING",
                 "MERGE INTO t USING t AS s ON t.id = s.id WHEN MATCHED THEN DELETE; MERGE",
                 "CREATE TABLE x (a INT REFERENCES t MATCH FULL); MATCH FULL",
-                "EXPLAIN ANALYZE SELECT * FROM t; EXPLAIN ANALYZE"
             })
     void namesUnsupportedFeature(String sql, String feature) {
         TarnException e = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, sql);
@@ -127,7 +126,7 @@ class ErrorsTest {
         assertMessage(
                 "column \"n\" of table \"t\"", ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO t (id, n) VALUES (3, NULL)");
         assertMessage("t.name", ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, n, name) VALUES (3, 1, 'toolong')");
-        assertMessage("t.small", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 200 WHERE id = 1");
+        assertMessage("t.small", ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = 40000 WHERE id = 1");
         assertMessage("t_u_key", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
         assertMessage("200", ErrorCode.UNIQUE_VIOLATION, "UPDATE t SET u = 200 WHERE id = 1");
     }

@@ -85,8 +85,8 @@ class IndexKindsTest {
             })
     void rejectsSubqueryInDefinition(String sql) {
         client.run("CREATE TABLE u (v INT)");
-        TarnException e = client.fails(ErrorCode.INVALID_DEFINITION, sql);
-        assertTrue(String.valueOf(e.getMessage()).contains("cannot contain subqueries"), e::getMessage);
+        TarnException e = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, sql);
+        assertTrue(String.valueOf(e.getMessage()).contains("cannot use subquery"), e::getMessage);
     }
 
     @ParameterizedTest
@@ -175,9 +175,9 @@ class IndexKindsTest {
                 "CREATE INDEX i ON t (n + 1, t.n + 1 DESC); DUPLICATE_COLUMN",
                 "CREATE INDEX i ON t (id) INCLUDE (n, n); DUPLICATE_COLUMN",
                 "CREATE INDEX i ON t (id) INCLUDE (z); UNDEFINED_COLUMN",
-                "CREATE INDEX i ON t ((SELECT 1)); INVALID_DEFINITION",
-                "CREATE INDEX i ON t (COUNT(n)); INVALID_DEFINITION",
-                "CREATE INDEX i ON t (n + ?); INVALID_DEFINITION",
+                "CREATE INDEX i ON t ((SELECT 1)); FEATURE_NOT_SUPPORTED",
+                "CREATE INDEX i ON t (COUNT(n)); GROUPING_ERROR",
+                "CREATE INDEX i ON t (n + ?); UNDEFINED_PARAMETER",
                 "CREATE INDEX i ON t (COALESCE(name, CURRENT_USER)); INVALID_DEFINITION",
                 "CREATE INDEX i ON t (RANDOM()); INVALID_DEFINITION",
                 "CREATE INDEX i ON t ((NULL)); DATATYPE_MISMATCH",
@@ -185,14 +185,14 @@ class IndexKindsTest {
                 "CREATE INDEX i ON t (id) WHERE n; DATATYPE_MISMATCH",
                 "CREATE INDEX i ON t (id) WHERE n + 1; DATATYPE_MISMATCH",
                 "CREATE INDEX i ON t (id) WHERE NULL; DATATYPE_MISMATCH",
-                "CREATE INDEX i ON t (id) WHERE EXISTS (SELECT 1); INVALID_DEFINITION",
-                "CREATE INDEX i ON t (id) WHERE n > ?; INVALID_DEFINITION",
+                "CREATE INDEX i ON t (id) WHERE EXISTS (SELECT 1); FEATURE_NOT_SUPPORTED",
+                "CREATE INDEX i ON t (id) WHERE n > ?; UNDEFINED_PARAMETER",
                 "CREATE INDEX i ON t (id) WHERE CURRENT_DATE > DATE '2020-01-01'; INVALID_DEFINITION",
                 "CREATE INDEX i ON t (id) NULLS NOT DISTINCT; INVALID_DEFINITION",
                 "CREATE INDEX other.i ON t (id); INVALID_NAME",
                 "CREATE INDEX i ON t (10 / n); DIVISION_BY_ZERO",
                 "CREATE INDEX i ON t (id) WHERE 10 / n > 1; DIVISION_BY_ZERO",
-                "CREATE INDEX i ON t (CAST(name AS INT)); INVALID_CAST"
+                "CREATE INDEX i ON t (CAST(name AS INT)); INVALID_TEXT_REPRESENTATION"
             })
     void rejectsInvalidDefinition(String sql, ErrorCode code) {
         for (String mode : List.of("", " ONLINE")) {
@@ -238,7 +238,8 @@ class IndexKindsTest {
         String message = String.valueOf(e.getMessage());
         assertTrue(message.contains("index \"i\"") && message.contains("(id) = (8)"), message);
         client.run("COMMIT");
-        client.fails(ErrorCode.DIVISION_BY_ZERO, "UPDATE t SET n = n - 7");
+        // The condition keeps index j, whose build may not have failed yet, from raising its own error.
+        client.fails(ErrorCode.DIVISION_BY_ZERO, "UPDATE t SET n = n - 7 WHERE status IS NULL");
         assertEquals(5, entries("i"));
     }
 
@@ -299,7 +300,7 @@ class IndexKindsTest {
         client.run("CREATE INDEX b1 ON b (REPEAT('x', id))");
         client.run("CREATE INDEX b2 ON b (EXTRACT(YEAR FROM d))");
         TarnException e =
-                client.fails(ErrorCode.DATATYPE_MISMATCH, "ALTER TABLE b ALTER COLUMN id TYPE DOUBLE PRECISION");
+                client.fails(ErrorCode.UNDEFINED_FUNCTION, "ALTER TABLE b ALTER COLUMN id TYPE DOUBLE PRECISION");
         assertTrue(String.valueOf(e.getMessage()).contains("index \"b1\""), e::getMessage);
         client.run("ALTER TABLE b ALTER COLUMN d TYPE TIMESTAMP");
     }

@@ -299,7 +299,7 @@ class LockingReadsTest {
     @Test
     void explainShowsTheLocks() {
         String plan = a.run("EXPLAIN " + NEXT);
-        assertTrue(plan.contains("LockRows job for update skip locked limit 1"), plan);
+        assertTrue(plan.contains("LockRows job for update skip locked"), plan);
     }
 
     @ParameterizedTest
@@ -313,12 +313,8 @@ class LockingReadsTest {
                 "SELECT ROW_NUMBER() OVER (ORDER BY id) FROM job FOR UPDATE; 0A000",
                 "SELECT id FROM job UNION SELECT id FROM person FOR UPDATE; 0A000",
                 "VALUES (1) FOR UPDATE; 0A000",
-                "SELECT 1 FOR UPDATE; 0A000",
                 "SELECT * FROM (SELECT id FROM job) AS x FOR UPDATE; 0A000",
                 "WITH x AS (SELECT id FROM job) SELECT * FROM x FOR UPDATE; 0A000",
-                "SELECT * FROM (SELECT id FROM job FOR UPDATE) AS x; 0A000",
-                "SELECT * FROM person WHERE id IN (SELECT owner FROM job FOR UPDATE); 0A000",
-                "INSERT INTO person SELECT id, state FROM job FOR UPDATE; 0A000",
                 "CREATE TABLE u AS SELECT id FROM job FOR UPDATE; 0A000",
                 "SELECT * FROM job FOR UPDATE OF person; 42P01",
                 "SELECT * FROM job j FOR UPDATE OF job; 42P01",

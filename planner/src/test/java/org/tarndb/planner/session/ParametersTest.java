@@ -89,7 +89,7 @@ class ParametersTest {
         client.fails(ErrorCode.STRING_TOO_LONG, "INSERT INTO t (id, name) VALUES (?, ?)", 9, "toolong");
         client.fails(ErrorCode.STRING_TOO_LONG, "UPDATE t SET name = ? WHERE id = 5", "toolong");
         client.fails(ErrorCode.NUMERIC_OUT_OF_RANGE, "UPDATE t SET small = ? WHERE id = 5", 70_000);
-        client.fails(ErrorCode.INVALID_CAST, "UPDATE t SET small = ? WHERE id = 5", "many");
+        client.fails(ErrorCode.INVALID_TEXT_REPRESENTATION, "UPDATE t SET small = ? WHERE id = 5", "many");
         client.run("UPDATE t SET name = ?, price = price WHERE id = ?", null, 5);
         assertEquals("[[null]]", client.text("SELECT name FROM t WHERE id = 5"));
     }

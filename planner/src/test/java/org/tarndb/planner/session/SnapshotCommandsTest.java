@@ -9,11 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +22,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
@@ -170,9 +169,9 @@ class SnapshotCommandsTest {
         long csn = db.database().confirmedVersion().csn();
         assertEquals(List.of(1L, csn, "publication-1", 1L, 2L, 100L, "monday, Tuesday"), without(rows.get(0), 1));
         assertEquals(
-                "[2, 2024-02-29T14:00:00.123456+02:00, 7, publication-2, 1, 0, 100, null]",
+                "[2, 1709208000123456, 7, publication-2, 1, 0, 100, null]",
                 rows.get(1).toString());
-        assertInstanceOf(OffsetDateTime.class, rows.get(1).get(1));
+        assertInstanceOf(Long.class, rows.get(1).get(1));
     }
 
     private static List<@Nullable Object> without(List<@Nullable Object> row, int column) {
@@ -206,7 +205,7 @@ class SnapshotCommandsTest {
                 ErrorCode.INVALID_PARAMETER_VALUE, "CREATE TAG x ON '" + uri + "' VERSION ?", new BigDecimal("1.5"));
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "CREATE TAG x ON '" + uri + "' VERSION ?", 1.5);
         client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "CREATE TAG x ON '" + uri + "' VERSION ?", Double.NaN);
-        client.fails(ErrorCode.INVALID_CAST, "CREATE TAG x ON '" + uri + "' VERSION ?", "one");
+        client.fails(ErrorCode.INVALID_TEXT_REPRESENTATION, "CREATE TAG x ON '" + uri + "' VERSION ?", "one");
         client.run("CREATE TAG x ON '" + uri + "' VERSION ?", "2");
         client.run("CREATE TAG x ON '" + uri + "' VERSION ?", 1.0);
         assertEquals(
@@ -246,7 +245,7 @@ class SnapshotCommandsTest {
         assertEquals(List.of(SqlType.BIGINT, SqlType.INTERVAL), expire.parameterTypes());
         Parameters parameters = new Parameters(2);
         parameters.set(0, SqlType.BIGINT, 5L);
-        parameters.set(1, SqlType.INTERVAL, TimeUnit.DAYS.toMicros(2));
+        parameters.set(1, SqlType.INTERVAL, new Interval(0, 2, 0));
         client.session().execute(expire, parameters, 0, client.session().newCancellation());
         assertEquals(new RetentionPolicy(5, Duration.ofDays(2)), MemorySnapshots.at(uri).policy);
         assertEquals(new RetentionPolicy(5, Duration.ofHours(3)), expire("5 VERSIONS AND ?", "0 03:00:00"));

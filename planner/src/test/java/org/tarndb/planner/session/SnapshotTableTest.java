@@ -183,7 +183,7 @@ class SnapshotTableTest {
                         new ResultColumn("id", "id", SqlType.INTEGER, false, null),
                         new ResultColumn("name", "name", SqlType.VARCHAR, true, null),
                         new ResultColumn("n", "n", SqlType.BIGINT, true, null),
-                        new ResultColumn("x", "id", SqlType.INTEGER, false, null)),
+                        new ResultColumn("x", "x", SqlType.INTEGER, false, null)),
                 prepared.columns());
         assertNothingIsOpen();
     }
@@ -403,8 +403,8 @@ class SnapshotTableTest {
         assertMessageContains("when the statement is planned", e);
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM snapshot('x', ?)", 1);
         client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM " + snapshot + " WITH ORDINALITY");
-        client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM other('x')");
-        client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "SELECT * FROM s.snapshot('x')");
+        client.fails(ErrorCode.UNDEFINED_FUNCTION, "SELECT * FROM other('x')");
+        client.fails(ErrorCode.UNDEFINED_SCHEMA, "SELECT * FROM s.snapshot('x')");
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT missing FROM " + snapshot);
         assertMessageContains("missing", e);
         e = client.fails(ErrorCode.UNDEFINED_COLUMN, "SELECT s.missing FROM " + snapshot + " s");

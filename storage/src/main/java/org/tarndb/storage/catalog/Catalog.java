@@ -262,9 +262,13 @@ public final class Catalog {
     private Catalog withObject(SchemaObject object, long highestId) {
         Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
         changed.put(object.id(), object);
-if (object instanceof TypeDef type) { changed.replaceAll((id, other) -> type.applyTo(other)); } else {
-// A type may have changed since the transaction defined the object.
-objects(TypeDef.class).forEach(type -> changed.computeIfPresent(object.id(), (id, old) -> type.applyTo(old))); }
+        if (object instanceof TypeDef type) {
+            changed.replaceAll((id, other) -> type.applyTo(other));
+        } else {
+            // A type may have changed since the transaction defined the object.
+            objects(TypeDef.class)
+                    .forEach(type -> changed.computeIfPresent(object.id(), (id, old) -> type.applyTo(old)));
+        }
         return new Catalog(schemas, changed, Math.max(lastObjectId, highestId), properties, publications, comments);
     }
 

@@ -77,7 +77,9 @@ public final class CatalogCodec {
         } else if (object instanceof ViewDef view) {
             writeView(writer, view);
         } else if (object instanceof SequenceDef sequence) {
-            writeSequence(writer, sequence); } else if (object instanceof TypeDef type) { writeEnum(writer, type.definition());
+            writeSequence(writer, sequence);
+        } else if (object instanceof TypeDef type) {
+            writeEnum(writer, type.definition());
         } else {
             throw new IllegalArgumentException("cannot encode " + object.describe());
         }
@@ -88,7 +90,8 @@ public final class CatalogCodec {
         return switch (kind) {
             case TABLE -> readTable(reader);
             case VIEW -> readView(reader);
-            case TYPE -> new TypeDef(readEnum(reader)); case SEQUENCE -> readSequence(reader);
+            case TYPE -> new TypeDef(readEnum(reader));
+            case SEQUENCE -> readSequence(reader);
             default -> throw reader.corruptionError("unexpected object kind " + kind);
         };
     }

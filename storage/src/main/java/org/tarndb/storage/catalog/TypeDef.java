@@ -2,36 +2,63 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import org.tarndb.storage.type.EnumDef;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
 /** A user-defined type. Columns embed a copy of the definition, which the {@link Catalog} keeps current. */
 public record TypeDef(EnumDef definition) implements SchemaObject {
-    @Override public long id() { return definition.id(); }
+    @Override
+    public long id() {
+        return definition.id();
+    }
 
-    @Override public TableName name() { return new TableName(definition.schema(), definition.name()); }
+    @Override
+    public TableName name() {
+        return new TableName(definition.schema(), definition.name());
+    }
 
-    @Override public ObjectKind kind() { return ObjectKind.TYPE; }
+    @Override
+    public ObjectKind kind() {
+        return ObjectKind.TYPE;
+    }
 
-    public SqlType type() { return SqlType.enumOf(definition); }
+    public SqlType type() {
+        return SqlType.enumOf(definition);
+    }
 
-    public TypeDef withName(TableName newName) { return new TypeDef(definition.withName(newName.schema(), newName.name())); }
+    public TypeDef withName(TableName newName) {
+        return new TypeDef(definition.withName(newName.schema(), newName.name()));
+    }
 
     /** Returns whether a column type is this type or an array of it. */
-    public boolean isUsedBy(SqlType columnType) { return columnType.baseType().equals(type()); }
+    public boolean isUsedBy(SqlType columnType) {
+        return columnType.baseType().equals(type());
+    }
 
     /** Returns the object with this definition in its columns, or the same instance if they are current. */
     SchemaObject applyTo(SchemaObject object) {
-        if (object.columns().stream().noneMatch(column -> isOutdated(column.type()))) { return object; }
-        List<ColumnDef> columns = object.columns().stream().map(column -> column.withType(refresh(column.type()))).toList();
+        if (object.columns().stream().noneMatch(column -> isOutdated(column.type()))) {
+            return object;
+        }
+        List<ColumnDef> columns = object.columns().stream()
+                .map(column -> column.withType(refresh(column.type())))
+                .toList();
         return object instanceof TableDef table
-                ? table.toBuilder().columns(columns).schemas(table.schemas().withEqualTypes(this::refresh)).build()
+                ? table.toBuilder()
+                        .columns(columns)
+                        .schemas(table.schemas().withEqualTypes(this::refresh))
+                        .build()
                 : ((ViewDef) object).withColumns(columns);
     }
 
-    private boolean isOutdated(SqlType columnType) { return isUsedBy(columnType) && !columnType.baseType().enumDef().equals(definition); }
+    private boolean isOutdated(SqlType columnType) {
+        return isUsedBy(columnType) && !columnType.baseType().enumDef().equals(definition);
+    }
 
     private SqlType refresh(SqlType columnType) {
-        if (!isUsedBy(columnType)) { return columnType; }
+        if (!isUsedBy(columnType)) {
+            return columnType;
+        }
         return columnType.kind() == TypeKind.ARRAY ? SqlType.array(type()) : type();
     }
 }

@@ -1,11 +1,11 @@
 package org.tarndb.storage.codec;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout.OldSchemaReader;
 import org.tarndb.storage.error.ErrorCode;
@@ -150,10 +150,14 @@ public final class RowSchemas {
     }
 
     /** Returns a copy in which each type is replaced by an equal one, such as a newer version of an enum. */
-public RowSchemas withEqualTypes(UnaryOperator<SqlType> mapper) { List<Column> changed = columns.stream().map(column -> new Column(column.id(), mapper.apply(column.type()), column.missingValue())).toList();
-return new RowSchemas(schemaId, lastColumnId, changed, oldSchemas); }
+    public RowSchemas withEqualTypes(UnaryOperator<SqlType> mapper) {
+        List<Column> changed = columns.stream()
+                .map(column -> new Column(column.id(), mapper.apply(column.type()), column.missingValue()))
+                .toList();
+        return new RowSchemas(schemaId, lastColumnId, changed, oldSchemas);
+    }
 
-public RowSchemas withoutColumn(int ordinal) {
+    public RowSchemas withoutColumn(int ordinal) {
         List<Column> changed = new ArrayList<>(columns);
         changed.remove(ordinal);
         return next(lastColumnId, changed);

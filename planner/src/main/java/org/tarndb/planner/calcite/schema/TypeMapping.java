@@ -1,7 +1,7 @@
 package org.tarndb.planner.calcite.schema;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -31,13 +31,28 @@ public final class TypeMapping {
     private static final RelDataType BOOLEAN =
             FACTORY.createTypeWithNullability(FACTORY.createSqlType(SqlTypeName.BOOLEAN), true);
     /** Calcite compares types by identity. */
-    private static final LoadingCache<SqlType, RelDataType> OPAQUE =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build(OpaqueType::new);
+    private static final Cache<List<Object>, RelDataType> OPAQUE =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     private TypeMapping() {}
 
     public static RelDataType toCalcite(SqlType type) {
-        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(type);
+        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(identity(type), unused -> new OpaqueType(type));
+    }
+
+    /** Returns a cache key. Enum types are equal by ID, but their labels differ between catalog versions and databases. */
+    private static List<Object> identity(SqlType type) {
+        return switch (type.kind()) {
+            case ENUM -> List.of(type, type.enumDef());
+            case ARRAY -> List.of(type, identity(type.element()));
+            case ROW ->
+                List.of(
+                        type,
+                        type.fields().stream()
+                                .map(field -> identity(field.type()))
+                                .toList());
+            default -> List.of(type);
+        };
     }
 
     public static SqlType fromCalcite(RelDataType type) {

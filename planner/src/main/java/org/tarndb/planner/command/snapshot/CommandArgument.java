@@ -1,11 +1,10 @@
 package org.tarndb.planner.command.snapshot;
 
-import org.tarndb.planner.analyzer.TypeNames;
-import java.time.ZoneOffset;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.Parameter;
-
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -62,8 +61,13 @@ record CommandArgument(
         if (node instanceof Parameter placeholder) {
             return new CommandArgument(description, SqlType.INTERVAL, null, placeholder.index());
         }
-        if (node instanceof Cast cast && cast.operand() instanceof Literal.StringLiteral text) { SqlType type = TypeNames.toSqlType(cast.type());
-return new CommandArgument(description, SqlType.INTERVAL, micros(description, type, type.parse(text.value(), ZoneOffset.UTC)), -1);
+        if (node instanceof Cast cast && cast.operand() instanceof Literal.StringLiteral text) {
+            SqlType type = TypeNames.toSqlType(cast.type());
+            return new CommandArgument(
+                    description,
+                    SqlType.INTERVAL,
+                    micros(description, type, type.parse(text.value(), ZoneOffset.UTC)),
+                    -1);
         }
         throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, description + " must be an interval or a parameter")
                 .withHint("Write a period as INTERVAL '7' DAY and a version count as RETAIN 10 VERSIONS.");

@@ -1,15 +1,15 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.planner.function.AggregateFunction;
-import java.util.ArrayList;
-import java.util.Collections;
-import org.tarndb.planner.function.Decimals;
-import org.tarndb.planner.exec.ExecutionContext;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.ComparisonType;
+import org.tarndb.planner.function.Decimals;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
@@ -32,20 +32,40 @@ public final class Accumulators {
         List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
-            case SUM, SUM0, AVG -> SumAccumulator.of(call, types.get(0)); case MIN -> minMax(types.get(0), -1);
+            case SUM, SUM0, AVG -> SumAccumulator.of(call, types.get(0));
+            case MIN -> minMax(types.get(0), -1);
             case MAX -> minMax(types.get(0), 1);
-            case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> call.type().kind() == TypeKind.DECIMAL ? new ExactVarianceAccumulator(call.function()) : new StatisticsAccumulator(call.function()); case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2, REGR_AVGX, REGR_AVGY, REGR_SXX, REGR_SYY, REGR_SXY -> new StatisticsAccumulator(call.function()); case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
+            case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
+                call.type().kind() == TypeKind.DECIMAL
+                        ? new ExactVarianceAccumulator(call.function())
+                        : new StatisticsAccumulator(call.function());
+            case COVAR_POP,
+                    COVAR_SAMP,
+                    CORR,
+                    REGR_SLOPE,
+                    REGR_INTERCEPT,
+                    REGR_R2,
+                    REGR_AVGX,
+                    REGR_AVGY,
+                    REGR_SXX,
+                    REGR_SYY,
+                    REGR_SXY -> new StatisticsAccumulator(call.function());
+            case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
             case BIT_AND, BIT_OR, BIT_XOR -> new BitAccumulator(call.function());
-            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT -> new CollectingAccumulator(call, inputTypes, context); case PERCENTILE_CONT, PERCENTILE_DISC, MODE, HYPOTHETICAL_RANK, HYPOTHETICAL_DENSE_RANK, HYPOTHETICAL_PERCENT_RANK, HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
+            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
+                new CollectingAccumulator(call, inputTypes, context);
+            case PERCENTILE_CONT,
+                    PERCENTILE_DISC,
+                    MODE,
+                    HYPOTHETICAL_RANK,
+                    HYPOTHETICAL_DENSE_RANK,
+                    HYPOTHETICAL_PERCENT_RANK,
+                    HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
             case SINGLE_VALUE -> new FirstValueAccumulator(true);
             case ANY_VALUE -> new FirstValueAccumulator(false);
             case GROUPING, GROUP_ID -> throw TarnException.internal(call.function() + " has no state");
         };
     }
-
-
-
-
 
     private static Accumulator minMax(SqlType argument, int sign) {
         return argument.representation() == Representation.LONG
@@ -77,10 +97,6 @@ public final class Accumulators {
             ((LongVector) destination).values()[position] = counts[group];
         }
     }
-
-
-
-
 
     /** MIN and MAX for boxed values. */
     private static final class MinMaxAccumulator extends Accumulator {
@@ -255,25 +271,49 @@ public final class Accumulators {
         }
     }
 
-/** The variance and standard deviation of exact numbers, computed from exact sums. */
-private static final class ExactVarianceAccumulator extends Accumulator { private final boolean sample; private final boolean root; private final List<Sums> groups = new ArrayList<>();
+    /** The variance and standard deviation of exact numbers, computed from exact sums. */
+    private static final class ExactVarianceAccumulator extends Accumulator {
+        private final boolean sample;
+        private final boolean root;
+        private final List<Sums> groups = new ArrayList<>();
 
-private record Sums(long count, BigDecimal values, BigDecimal squares) {}
+        private record Sums(long count, BigDecimal values, BigDecimal squares) {}
 
-ExactVarianceAccumulator(AggregateFunction function) { this.sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP; this.root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP; }
+        ExactVarianceAccumulator(AggregateFunction function) {
+            this.sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
+            this.root = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
+        }
 
-@Override void grow(int count) { groups.addAll(Collections.nCopies(count - groups.size(), new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO))); }
+        @Override
+        void grow(int count) {
+            groups.addAll(Collections.nCopies(count - groups.size(), new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO)));
+        }
 
-@Override public void add(ColumnVector[] arguments, int position, int group) { Object value = arguments[0].get(position);
-if (value != null) { BigDecimal x = value instanceof Long integer ? BigDecimal.valueOf(integer) : (BigDecimal) value; Sums sums = groups.get(group); groups.set(group, new Sums(sums.count + 1, sums.values.add(x), sums.squares.add(x.pow(2)))); } }
+        @Override
+        public void add(ColumnVector[] arguments, int position, int group) {
+            Object value = arguments[0].get(position);
+            if (value != null) {
+                BigDecimal x = value instanceof Long integer ? BigDecimal.valueOf(integer) : (BigDecimal) value;
+                Sums sums = groups.get(group);
+                groups.set(group, new Sums(sums.count + 1, sums.values.add(x), sums.squares.add(x.pow(2))));
+            }
+        }
 
-@Override public void writeResult(int group, ColumnVector destination, int position) { Sums sums = groups.get(group); long degrees = sample ? sums.count - 1 : sums.count; destination.set(position, degrees > 0 ? compute(sums, degrees) : null); }
+        @Override
+        public void writeResult(int group, ColumnVector destination, int position) {
+            Sums sums = groups.get(group);
+            long degrees = sample ? sums.count - 1 : sums.count;
+            destination.set(position, degrees > 0 ? compute(sums, degrees) : null);
+        }
 
-private BigDecimal compute(Sums sums, long degrees) { BigDecimal count = BigDecimal.valueOf(sums.count); BigDecimal numerator = count.multiply(sums.squares).subtract(sums.values.pow(2));
-if (numerator.signum() == 0) { return BigDecimal.ZERO; }
-BigDecimal variance = Decimals.divide(numerator, count.multiply(BigDecimal.valueOf(degrees))); return root ? Decimals.sqrt(variance, variance.scale()) : variance; } }
-
-
-
-
+        private BigDecimal compute(Sums sums, long degrees) {
+            BigDecimal count = BigDecimal.valueOf(sums.count);
+            BigDecimal numerator = count.multiply(sums.squares).subtract(sums.values.pow(2));
+            if (numerator.signum() == 0) {
+                return BigDecimal.ZERO;
+            }
+            BigDecimal variance = Decimals.divide(numerator, count.multiply(BigDecimal.valueOf(degrees)));
+            return root ? Decimals.sqrt(variance, variance.scale()) : variance;
+        }
+    }
 }

@@ -1,10 +1,10 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.planner.function.AggregateFunction;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -33,14 +33,28 @@ public record AggregateCall(
         return new AggregateCall(function, List.of(arguments), false, NO_FILTER, List.of(), type);
     }
 
-/** Returns the input columns that DISTINCT compares. */
-public int[] distinctColumns() { return arguments.stream().mapToInt(Integer::intValue).toArray(); }
+    /** Returns the input columns that DISTINCT compares. */
+    public int[] distinctColumns() {
+        return arguments.stream().mapToInt(Integer::intValue).toArray();
+    }
 
     /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
         IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
-            case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT, PERCENTILE_CONT, PERCENTILE_DISC, MODE, HYPOTHETICAL_RANK, HYPOTHETICAL_DENSE_RANK, HYPOTHETICAL_PERCENT_RANK, HYPOTHETICAL_CUME_DIST -> true;
+            case STRING_AGG,
+                    ARRAY_AGG,
+                    JSON_AGG,
+                    JSON_AGG_STRICT,
+                    JSON_OBJECT_AGG,
+                    JSON_OBJECT_AGG_STRICT,
+                    PERCENTILE_CONT,
+                    PERCENTILE_DISC,
+                    MODE,
+                    HYPOTHETICAL_RANK,
+                    HYPOTHETICAL_DENSE_RANK,
+                    HYPOTHETICAL_PERCENT_RANK,
+                    HYPOTHETICAL_CUME_DIST -> true;
             default -> false;
         };
         return ordered

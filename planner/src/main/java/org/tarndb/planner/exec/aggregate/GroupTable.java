@@ -1,15 +1,15 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.planner.function.AggregateFunction;
-import org.tarndb.planner.exec.ExecutionContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -159,14 +159,12 @@ final class GroupTable implements AutoCloseable {
             int position = rows.position(row);
             group.values()[position] = groupOf[position];
             int previousSize = seen.size();
-            if ( seen.add(key, position) == previousSize) {
+            if (seen.add(key, position) == previousSize) {
                 selection[count++] = position;
             }
         }
         return rows.select(selection, count);
     }
-
-
 
     /** Copies one key column for a range of groups. */
     void writeKeyColumn(int columnOfSet, int from, int count, ColumnVector destination) {

@@ -64,7 +64,10 @@ final class FrameAggregate {
     void evaluate(int row, ColumnVector destination, int position) {
         int from = frames.start(row);
         int to = Math.max(from, frames.end(row));
-if (row > 0 && !frames.hasExclusion() && from == start && to == end) { destination.copy(position, destination, position - 1); return; }
+        if (row > 0 && !frames.hasExclusion() && from == start && to == end) {
+            destination.copy(position, destination, position - 1);
+            return;
+        }
         if (frames.hasExclusion() || from != start || to < end) {
             context.cancellation().throwIfCancelled();
             release();

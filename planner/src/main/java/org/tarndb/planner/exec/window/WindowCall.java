@@ -1,9 +1,9 @@
 package org.tarndb.planner.exec.window;
 
-import org.tarndb.planner.function.WindowFunction;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.storage.type.SqlType;
 
 /**

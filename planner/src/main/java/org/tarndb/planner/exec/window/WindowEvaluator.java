@@ -89,7 +89,10 @@ final class WindowEvaluator {
         long count = ((Number) value).longValue();
         if (count <= 0) {
             throw new TarnException(
-                    call.function() == WindowFunction.NTILE ? ErrorCode.INVALID_ARGUMENT_FOR_NTILE : ErrorCode.INVALID_ARGUMENT_FOR_NTH_VALUE, "argument of " + call.function() + " must be greater than zero");
+                    call.function() == WindowFunction.NTILE
+                            ? ErrorCode.INVALID_ARGUMENT_FOR_NTILE
+                            : ErrorCode.INVALID_ARGUMENT_FOR_NTH_VALUE,
+                    "argument of " + call.function() + " must be greater than zero");
         }
         return count;
     }

@@ -1,31 +1,35 @@
 package org.tarndb.planner.function.format;
 
-import java.util.ArrayList;
-import java.time.format.DateTimeFormatter;
-import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.type.Interval;
-import java.time.temporal.IsoFields;
-import java.time.temporal.JulianFields;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.TarnException;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.IsoFields;
+import java.time.temporal.JulianFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+
 /** A template for dates, times and intervals, such as {@code YYYY-MM-DD HH24:MI}. Thread-safe after construction. */
 public final class DateTimeTemplate {
     /** Each keyword precedes its prefixes. */
-    private static final List<String> KEYWORDS = List.of(("A.D. A.M. AD AM B.C. BC CC DAY Day DDD DD DY Dy D FF1 FF2 FF3 FF4 FF5 FF6 FX HH24 HH12 HH IDDD ID IW"
-            + " IYYY IYY IY I J MI MM MONTH Month MON Mon MS OF P.M. PM Q RM SSSSS SSSS SS TZH TZM TZ US WW W"
-            + " Y,YYY YYYY YYY YY Y").split(" ", -1));
+    private static final List<String> KEYWORDS = List.of(
+            ("A.D. A.M. AD AM B.C. BC CC DAY Day DDD DD DY Dy D FF1 FF2 FF3 FF4 FF5 FF6 FX HH24 HH12 HH IDDD ID IW"
+                            + " IYYY IYY IY I J MI MM MONTH Month MON Mon MS OF P.M. PM Q RM SSSSS SSSS SS TZH TZM TZ US WW W"
+                            + " Y,YYY YYYY YYY YY Y")
+                    .split(" ", -1));
+
     private static final int NAME_WIDTH = 9;
 
     /**
@@ -51,7 +55,9 @@ public final class DateTimeTemplate {
             };
         }
 
-        boolean isFraction() { return keyword.startsWith("FF") || keyword.equals("MS") || keyword.equals("US"); }
+        boolean isFraction() {
+            return keyword.startsWith("FF") || keyword.equals("MS") || keyword.equals("US");
+        }
     }
 
     private final List<Token> tokens = new ArrayList<>();
@@ -64,9 +70,14 @@ public final class DateTimeTemplate {
             if (keyword.isEmpty()) {
                 boolean quoted = scanner.atQuote();
                 String text = scanner.literal();
-                tokens.add(new Token(quoted || text.chars().allMatch(Character::isLetterOrDigit) ? Token.TEXT : Token.SEPARATOR, text, false, ""));
+                tokens.add(new Token(
+                        quoted || text.chars().allMatch(Character::isLetterOrDigit) ? Token.TEXT : Token.SEPARATOR,
+                        text,
+                        false,
+                        ""));
             } else {
-                tokens.add(new Token(keyword.toUpperCase(Locale.ROOT), keyword, prefix.isEmpty(), scanner.keyword(List.of("TH"))));
+                tokens.add(new Token(
+                        keyword.toUpperCase(Locale.ROOT), keyword, prefix.isEmpty(), scanner.keyword(List.of("TH"))));
             }
         }
     }
@@ -75,35 +86,62 @@ public final class DateTimeTemplate {
     public String format(long timestamp, @Nullable ZoneId zone) {
         long local = zone == null ? timestamp : DateTimes.toLocal(timestamp, zone);
         LocalDate date = DateTimes.toLocalDateTime(local).toLocalDate();
-        return format(new Fields(yearOfEra(date.getYear()), date.getMonthValue(), date.getDayOfMonth(), Math.floorMod(local, MICROS_PER_DAY), date,
+        return format(new Fields(
+                yearOfEra(date.getYear()),
+                date.getMonthValue(),
+                date.getDayOfMonth(),
+                Math.floorMod(local, MICROS_PER_DAY),
+                date,
                 zone == null ? null : DateTimes.toInstant(timestamp).atZone(zone)));
     }
 
-    public String format(Interval interval) { return format(new Fields(interval.months() / 12, interval.months() % 12, interval.days(), interval.micros(), null, null)); }
+    public String format(Interval interval) {
+        return format(new Fields(
+                interval.months() / 12, interval.months() % 12, interval.days(), interval.micros(), null, null));
+    }
 
     private String format(Fields fields) {
         StringBuilder result = new StringBuilder();
         for (Token token : tokens) {
             String text = token.width() > 0 ? fields.digits(token) : fields.word(token);
             result.append(text);
-            if (token.width() > 0 && !token.ordinal.isEmpty()) { result.append(Spelling.inCaseOf(token.ordinal, Spelling.ordinalSuffix(text))); }
+            if (token.width() > 0 && !token.ordinal.isEmpty()) {
+                result.append(Spelling.inCaseOf(token.ordinal, Spelling.ordinalSuffix(text)));
+            }
         }
         return result.toString();
     }
 
     /** Parses a date and returns its epoch day. */
-    public long parseDate(String text) { return new TemplateParser(tokens, text).date(); }
+    public long parseDate(String text) {
+        return new TemplateParser(tokens, text).date();
+    }
 
     /** Parses a timestamp with time zone, using {@code zone} unless the text specifies one. */
-    public long parseTimestamp(String text, ZoneId zone) { return new TemplateParser(tokens, text).timestamp(zone); }
+    public long parseTimestamp(String text, ZoneId zone) {
+        return new TemplateParser(tokens, text).timestamp(zone);
+    }
 
-    private static int yearOfEra(int year) { return year > 0 ? year : 1 - year; }
+    private static int yearOfEra(int year) {
+        return year > 0 ? year : 1 - year;
+    }
 
     /** The fields of a timestamp, or of an interval if there is no date. */
-    private record Fields(int year, int month, int day, long time, @Nullable LocalDate date, @Nullable ZonedDateTime zoned) {
+    private record Fields(
+            int year,
+            int month,
+            int day,
+            long time,
+            @Nullable LocalDate date,
+            @Nullable ZonedDateTime zoned) {
         String digits(Token token) {
-            if (token.isFraction()) { return Spelling.zeroPadded(time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width()), token.width()); }
-            return token.keyword.equals("Y,YYY") ? year / 1000 + "," + Spelling.zeroPadded(year % 1000, 3) : Spelling.zeroPadded(number(token), token.padded ? token.width() : 1);
+            if (token.isFraction()) {
+                return Spelling.zeroPadded(
+                        time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width()), token.width());
+            }
+            return token.keyword.equals("Y,YYY")
+                    ? year / 1000 + "," + Spelling.zeroPadded(year % 1000, 3)
+                    : Spelling.zeroPadded(number(token), token.padded ? token.width() : 1);
         }
 
         private long number(Token token) {
@@ -116,7 +154,8 @@ public final class DateTimeTemplate {
                 case "SS" -> time / MICROS_PER_SECOND % 60;
                 case "SSSS", "SSSSS" -> time / MICROS_PER_SECOND;
                 case "YYYY", "YYY", "YY", "Y" -> lastDigits(year, token);
-                case "IYYY", "IYY", "IY", "I" -> lastDigits(yearOfEra(calendar().get(IsoFields.WEEK_BASED_YEAR)), token);
+                case "IYYY", "IYY", "IY", "I" ->
+                    lastDigits(yearOfEra(calendar().get(IsoFields.WEEK_BASED_YEAR)), token);
                 case "CC" -> date == null ? year / 100 : (year + 99L) / 100 * (date.getYear() > 0 ? 1 : -1);
                 case "Q" -> (month + 2) / 3;
                 case "MM" -> month;
@@ -124,7 +163,9 @@ public final class DateTimeTemplate {
                 case "W" -> (day - 1L) / 7 + 1;
                 case "IW" -> calendar().get(IsoFields.WEEK_OF_WEEK_BASED_YEAR);
                 case "DDD" -> dayOfYear;
-                case "IDDD" -> (calendar().get(IsoFields.WEEK_OF_WEEK_BASED_YEAR) - 1L) * 7 + calendar().getDayOfWeek().getValue();
+                case "IDDD" ->
+                    (calendar().get(IsoFields.WEEK_OF_WEEK_BASED_YEAR) - 1L) * 7
+                            + calendar().getDayOfWeek().getValue();
                 case "D" -> calendar().getDayOfWeek().plus(1).getValue();
                 case "ID" -> calendar().getDayOfWeek().getValue();
                 case "J" -> calendar().getLong(JulianFields.JULIAN_DAY);
@@ -133,17 +174,22 @@ public final class DateTimeTemplate {
             };
         }
 
-        private static long lastDigits(int year, Token token) { return token.width() == 4 ? year : year % (long) Math.pow(10, token.width()); }
+        private static long lastDigits(int year, Token token) {
+            return token.width() == 4 ? year : year % (long) Math.pow(10, token.width());
+        }
 
         String word(Token token) {
             return switch (token.keyword) {
-                case "AM", "PM", "A.M.", "P.M." -> abbreviation(token, time / MICROS_PER_HOUR % 24 >= 12 ? "P.M." : "A.M.");
-                case "AD", "BC", "A.D.", "B.C." -> abbreviation(token, calendar().getYear() > 0 ? "A.D." : "B.C.");
+                case "AM", "PM", "A.M.", "P.M." ->
+                    abbreviation(token, time / MICROS_PER_HOUR % 24 >= 12 ? "P.M." : "A.M.");
+                case "AD", "BC", "A.D.", "B.C." ->
+                    abbreviation(token, calendar().getYear() > 0 ? "A.D." : "B.C.");
                 case "MONTH" -> name(token, calendar().getMonth().name(), NAME_WIDTH);
                 case "MON" -> name(token, calendar().getMonth().name().substring(0, 3), 3);
                 case "DAY" -> name(token, calendar().getDayOfWeek().name(), NAME_WIDTH);
                 case "DY" -> name(token, calendar().getDayOfWeek().name().substring(0, 3), 3);
-                case "RM" -> year == 0 && month == 0 ? "" : name(token, Spelling.roman(Math.floorMod(month - 1, 12) + 1), 4);
+                case "RM" ->
+                    year == 0 && month == 0 ? "" : name(token, Spelling.roman(Math.floorMod(month - 1, 12) + 1), 4);
                 case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, zoneName(zoned));
                 case "TZH" -> offset(2).substring(0, 3);
                 case "OF" -> offset(token.padded ? 2 : 1);
@@ -152,21 +198,37 @@ public final class DateTimeTemplate {
             };
         }
 
-        private static String abbreviation(Token token, String dotted) { return Spelling.inCaseOf(token.text, token.text.contains(".") ? dotted : dotted.replace(".", "")); }
+        private static String abbreviation(Token token, String dotted) {
+            return Spelling.inCaseOf(token.text, token.text.contains(".") ? dotted : dotted.replace(".", ""));
+        }
 
-        private static String name(Token token, String name, int width) { return Spelling.inCaseOf(token.text, name) + " ".repeat(token.padded ? width - name.length() : 0); }
+        private static String name(Token token, String name, int width) {
+            return Spelling.inCaseOf(token.text, name) + " ".repeat(token.padded ? width - name.length() : 0);
+        }
 
-        private static String zoneName(ZonedDateTime zoned) { return zoned.getZone().equals(ZoneOffset.UTC) ? "UTC" : DateTimeFormatter.ofPattern("z", Locale.US).format(zoned); }
+        private static String zoneName(ZonedDateTime zoned) {
+            return zoned.getZone().equals(ZoneOffset.UTC)
+                    ? "UTC"
+                    : DateTimeFormatter.ofPattern("z", Locale.US).format(zoned);
+        }
 
         private String offset(int hourDigits) {
             int minutes = Math.abs(offsetMinutes());
-            return (offsetMinutes() < 0 ? "-" : "+") + Spelling.zeroPadded(minutes / 60, hourDigits) + (minutes % 60 == 0 ? "" : ":" + Spelling.zeroPadded(minutes % 60, 2));
+            return (offsetMinutes() < 0 ? "-" : "+")
+                    + Spelling.zeroPadded(minutes / 60, hourDigits)
+                    + (minutes % 60 == 0 ? "" : ":" + Spelling.zeroPadded(minutes % 60, 2));
         }
 
-        private int offsetMinutes() { return zoned == null ? 0 : zoned.getOffset().getTotalSeconds() / 60; }
+        private int offsetMinutes() {
+            return zoned == null ? 0 : zoned.getOffset().getTotalSeconds() / 60;
+        }
 
         private LocalDate calendar() {
-            if (date == null) { throw new TarnException(ErrorCode.INVALID_DATETIME, "invalid format specification for an interval value").withHint("Intervals are not tied to specific calendar dates."); }
+            if (date == null) {
+                throw new TarnException(
+                                ErrorCode.INVALID_DATETIME, "invalid format specification for an interval value")
+                        .withHint("Intervals are not tied to specific calendar dates.");
+            }
             return date;
         }
     }

@@ -1,27 +1,31 @@
 package org.tarndb.planner.function.format;
 
-import java.util.ArrayList;
 import java.math.BigDecimal;
-import org.tarndb.storage.error.ErrorCode;
+import java.math.RoundingMode;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
-import org.tarndb.storage.type.Numbers;
-import java.math.RoundingMode;
 import java.util.Set;
-import org.tarndb.storage.type.SqlType;
+import java.util.stream.IntStream;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import java.time.ZoneOffset;
+import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.SqlType;
 
 /** A template for numbers, such as {@code FM9,990.00}. Thread-safe after construction. */
 public final class NumberTemplate {
-    private static final List<String> KEYWORDS = List.of("9", "0", ".", ",", "B", "C", "D", "EEEE", "FM", "G", "L", "MI", "PL", "PR", "RN", "SG", "SP", "S", "TH", "V");
+    private static final List<String> KEYWORDS = List.of(
+            "9", "0", ".", ",", "B", "C", "D", "EEEE", "FM", "G", "L", "MI", "PL", "PR", "RN", "SG", "SP", "S", "TH",
+            "V");
     private static final int ROMAN_WIDTH = 15;
 
     /** A keyword in canonical form, which is empty for literal text, and its spelling. */
     private record Token(String keyword, String text) {
-        boolean isNumberPart() { return keyword.equals("9") || keyword.equals("0") || keyword.equals("."); }
+        boolean isNumberPart() {
+            return keyword.equals("9") || keyword.equals("0") || keyword.equals(".");
+        }
     }
 
     private final List<Token> tokens = new ArrayList<>();
@@ -34,6 +38,7 @@ public final class NumberTemplate {
     private int firstZero = Integer.MAX_VALUE;
     /** The number of fractional digits that FM does not remove. */
     private int requiredFraction;
+
     private boolean signLast;
 
     public NumberTemplate(String template) {
@@ -62,7 +67,9 @@ public final class NumberTemplate {
         };
         for (String earlier : keywords) {
             if (conflicts.contains(earlier) || (earlier.equals("EEEE") && !keyword.isEmpty())) {
-                throw new TarnException(ErrorCode.SYNTAX_ERROR, "cannot use \"" + keyword + "\" after \"" + earlier + "\" in a number format");
+                throw new TarnException(
+                        ErrorCode.SYNTAX_ERROR,
+                        "cannot use \"" + keyword + "\" after \"" + earlier + "\" in a number format");
             }
         }
     }
@@ -70,7 +77,9 @@ public final class NumberTemplate {
     private void measure(String keyword) {
         signLast |= keyword.equals("S");
         boolean zero = keyword.equals("0");
-        if (!zero && !keyword.equals("9")) { return; }
+        if (!zero && !keyword.equals("9")) {
+            return;
+        }
         if (has(".")) {
             fractionDigits++;
             requiredFraction = zero ? fractionDigits : requiredFraction;
@@ -82,23 +91,35 @@ public final class NumberTemplate {
         }
     }
 
-    private boolean has(String keyword) { return keywords.contains(keyword); }
+    private boolean has(String keyword) {
+        return keywords.contains(keyword);
+    }
 
     /** Returns the padding for one unused position. */
-    private String blank() { return has("FM") ? "" : " "; }
+    private String blank() {
+        return has("FM") ? "" : " ";
+    }
 
-    public String format(BigDecimal value) { return format(value, fractionDigits, RoundingMode.HALF_UP); }
+    public String format(BigDecimal value) {
+        return format(value, fractionDigits, RoundingMode.HALF_UP);
+    }
 
     /** Formats a floating-point value, omitting fractional digits beyond its precision. */
     public String format(double value, int significantDigits) {
-        if (!Double.isFinite(value)) { return layOut(Double.toString(Math.abs(value)), value < 0); }
+        if (!Double.isFinite(value)) {
+            return layOut(Double.toString(Math.abs(value)), value < 0);
+        }
         BigDecimal exact = new BigDecimal(value);
-        int remaining = significantDigits - exact.setScale(0, RoundingMode.HALF_EVEN).precision();
+        int remaining =
+                significantDigits - exact.setScale(0, RoundingMode.HALF_EVEN).precision();
         return format(exact, Math.max(0, Math.min(fractionDigits, remaining)), RoundingMode.HALF_EVEN);
     }
 
     private String format(BigDecimal value, int scale, RoundingMode mode) {
-        if (has("EEEE")) { return String.format(Locale.ROOT, "% ." + fractionDigits + "e", value.signum() == 0 ? BigDecimal.ZERO : value); }
+        if (has("EEEE")) {
+            return String.format(
+                    Locale.ROOT, "% ." + fractionDigits + "e", value.signum() == 0 ? BigDecimal.ZERO : value);
+        }
         BigDecimal rounded = value.movePointRight(shift).setScale(scale, mode);
         if (has("RN")) {
             boolean valid = rounded.signum() > 0 && rounded.doubleValue() <= Spelling.MAX_ROMAN;
@@ -133,7 +154,10 @@ public final class NumberTemplate {
             case "PL" -> negative ? blank() : "+";
             case "SG" -> negative ? "-" : "+";
             case "RN" -> blank().repeat(ROMAN_WIDTH - number.length()) + Spelling.inCaseOf(token.text, number);
-            case "TH" -> negative || has(".") || number.length() > integerDigits ? "" : Spelling.inCaseOf(token.text, Spelling.ordinalSuffix(number));
+            case "TH" ->
+                negative || has(".") || number.length() > integerDigits
+                        ? ""
+                        : Spelling.inCaseOf(token.text, Spelling.ordinalSuffix(number));
             default -> "";
         };
     }
@@ -147,39 +171,62 @@ public final class NumberTemplate {
         String shown = overflow ? "#".repeat(integerDigits) : whole.equals("0") && !fraction.isEmpty() ? "" : whole;
         int padding = integerDigits - shown.length();
         List<String> cells = new ArrayList<>();
-        for (int i = 0; i < integerDigits; i++) { cells.add(i >= padding ? String.valueOf(shown.charAt(i - padding)) : i >= firstZero ? "0" : blank()); }
-        if (has(".")) { cells.add(point >= 0 || overflow ? "." : ""); }
-        for (int i = 0; i < fractionDigits; i++) { cells.add(i < fraction.length() ? fraction.substring(i, i + 1) : ""); }
-        if (!cells.isEmpty() && !has("MI") && !has("SG")) { attachSign(cells, Math.min(padding, firstZero), negative); }
+        for (int i = 0; i < integerDigits; i++) {
+            cells.add(i >= padding ? String.valueOf(shown.charAt(i - padding)) : i >= firstZero ? "0" : blank());
+        }
+        if (has(".")) {
+            cells.add(point >= 0 || overflow ? "." : "");
+        }
+        for (int i = 0; i < fractionDigits; i++) {
+            cells.add(i < fraction.length() ? fraction.substring(i, i + 1) : "");
+        }
+        if (!cells.isEmpty() && !has("MI") && !has("SG")) {
+            attachSign(cells, Math.min(padding, firstZero), negative);
+        }
         return cells;
     }
 
     private String trim(String fraction) {
         int end = fraction.length();
-        while (has("FM") && end > requiredFraction && fraction.charAt(end - 1) == '0') { end--; }
+        while (has("FM") && end > requiredFraction && fraction.charAt(end - 1) == '0') {
+            end--;
+        }
         return fraction.substring(0, end);
     }
 
     private void attachSign(List<String> cells, int first, boolean negative) {
         String sign = negative ? (has("PR") ? "<" : "-") : has("S") ? "+" : blank();
         int last = cells.size() - 1;
-        if (!signLast) { cells.set(first, sign + cells.get(first)); }
-        if (signLast || has("PR")) { cells.set(last, cells.get(last) + sign.replace('<', '>')); }
+        if (!signLast) {
+            cells.set(first, sign + cells.get(first));
+        }
+        if (signLast || has("PR")) {
+            cells.set(last, cells.get(last) + sign.replace('<', '>'));
+        }
     }
 
     /** Reads a number. As in PostgreSQL, a digit position skips any character that is not part of a number. */
     public BigDecimal parse(String text) {
-        if (has("EEEE")) { throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "\"EEEE\" not supported for input"); }
+        if (has("EEEE")) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "\"EEEE\" not supported for input");
+        }
         if (has("RN")) {
             String numeral = text.strip();
-            return BigDecimal.valueOf(IntStream.rangeClosed(1, Spelling.MAX_ROMAN).filter(i -> Spelling.roman(i).equalsIgnoreCase(numeral)).findFirst()
-                    .orElseThrow(() -> new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid Roman numeral")));
+            return BigDecimal.valueOf(IntStream.rangeClosed(1, Spelling.MAX_ROMAN)
+                    .filter(i -> Spelling.roman(i).equalsIgnoreCase(numeral))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "invalid Roman numeral")));
         }
         Reader reader = new Reader(text);
         tokens.forEach(reader::read);
-        BigDecimal number = (BigDecimal) SqlType.NUMERIC.parse((reader.negative ? "-" : "") + reader.digits, ZoneOffset.UTC);
+        BigDecimal number =
+                (BigDecimal) SqlType.NUMERIC.parse((reader.negative ? "-" : "") + reader.digits, ZoneOffset.UTC);
         // PostgreSQL multiplies by a negative power of ten that has 16 significant digits.
-        return shift == 0 ? number : Numbers.round(number.movePointLeft(shift).setScale(shift + 16, RoundingMode.HALF_UP), SqlType.NUMERIC);
+        return shift == 0
+                ? number
+                : Numbers.round(
+                        number.movePointLeft(shift).setScale(shift + 16, RoundingMode.HALF_UP), SqlType.NUMERIC);
     }
 
     private final class Reader {
@@ -188,14 +235,20 @@ public final class NumberTemplate {
         private int index;
         private boolean negative;
 
-        Reader(String text) { this.text = text; }
+        Reader(String text) {
+            this.text = text;
+        }
 
         void read(Token token) {
             switch (token.keyword) {
                 case "9", "0", "." -> readDigit();
                 case "," -> index += at(",") ? 1 : 0;
                 case "L", "TH" -> skipDecoration(token.keyword.length());
-                case "MI", "PL", "SG" -> { if (!readSign()) { skipDecoration(1); } }
+                case "MI", "PL", "SG" -> {
+                    if (!readSign()) {
+                        skipDecoration(1);
+                    }
+                }
                 case "" -> index += token.text.length();
                 default -> {}
             }
@@ -203,13 +256,21 @@ public final class NumberTemplate {
 
         private void readDigit() {
             index += at(" ") ? 1 : 0;
-            if (digits.isEmpty()) { readSign(); }
+            if (digits.isEmpty()) {
+                readSign();
+            }
             int point = digits.indexOf(".");
-            boolean accepted = at(".") ? has(".") && point < 0 : at("0123456789") && (point < 0 || digits.length() - point <= fractionDigits);
-            if (accepted) { digits.append(text.charAt(index)); }
+            boolean accepted = at(".")
+                    ? has(".") && point < 0
+                    : at("0123456789") && (point < 0 || digits.length() - point <= fractionDigits);
+            if (accepted) {
+                digits.append(text.charAt(index));
+            }
             negative |= at("-") && (has("MI") || has("PL") || has("SG"));
             index++;
-            if (accepted && has("S")) { readSign(); }
+            if (accepted && has("S")) {
+                readSign();
+            }
         }
 
         private boolean readSign() {
@@ -219,8 +280,14 @@ public final class NumberTemplate {
             return found;
         }
 
-        private void skipDecoration(int length) { for (int i = 0; i < length && !at("0123456789.,+-"); i++) { index++; } }
+        private void skipDecoration(int length) {
+            for (int i = 0; i < length && !at("0123456789.,+-"); i++) {
+                index++;
+            }
+        }
 
-        private boolean at(String characters) { return index < text.length() && characters.indexOf(text.charAt(index)) >= 0; }
+        private boolean at(String characters) {
+            return index < text.length() && characters.indexOf(text.charAt(index)) >= 0;
+        }
     }
 }

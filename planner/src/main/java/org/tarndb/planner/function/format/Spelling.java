@@ -7,7 +7,8 @@ import java.util.Locale;
 final class Spelling {
     static final int MAX_ROMAN = 3999;
 
-    private static final List<String> ROMAN_DIGITS = List.of("M", "CM", "D", "CD", "C", "XC", "L", "XL", "X", "IX", "V", "IV", "I");
+    private static final List<String> ROMAN_DIGITS =
+            List.of("M", "CM", "D", "CD", "C", "XC", "L", "XL", "X", "IX", "V", "IV", "I");
     private static final int[] ROMAN_VALUES = {1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1};
 
     private Spelling() {}
@@ -34,7 +35,9 @@ final class Spelling {
 
     /** Converts an upper-case word to the case of a keyword such as MONTH, Month or month. */
     static String inCaseOf(String keyword, String word) {
-        int capitals = Character.isLowerCase(keyword.charAt(0)) ? 0 : Character.isLowerCase(keyword.charAt(1)) ? 1 : word.length();
+        int capitals = Character.isLowerCase(keyword.charAt(0))
+                ? 0
+                : Character.isLowerCase(keyword.charAt(1)) ? 1 : word.length();
         return word.substring(0, capitals) + word.substring(capitals).toLowerCase(Locale.ROOT);
     }
 

@@ -1,45 +1,69 @@
 package org.tarndb.planner.function.format;
 
 import java.math.BigDecimal;
-import java.time.temporal.ChronoField;
-import org.tarndb.storage.type.DateTimes;
+import java.math.RoundingMode;
 import java.time.DayOfWeek;
-import java.util.EnumMap;
-import org.tarndb.storage.error.ErrorCode;
-import java.util.stream.IntStream;
-import java.time.temporal.JulianFields;
-import java.util.List;
 import java.time.LocalDate;
 import java.time.LocalTime;
-import java.util.Map;
 import java.time.Month;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.math.RoundingMode;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.tarndb.storage.error.TarnException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.time.temporal.JulianFields;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.format.DateTimeTemplate.Token;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 
 /**
  * The fields that a {@link DateTimeTemplate} reads from one string, with the lenient rules in section 9.8 of the
  * PostgreSQL manual. A field that is out of range causes a {@link java.time.DateTimeException}.
  */
 final class TemplateParser {
-    private static final List<String> MONTHS = Stream.of(Month.values()).map(Month::name).toList();
-    private static final List<String> DAYS = Stream.of(DayOfWeek.values()).map(DayOfWeek::name).toList();
-    private static final List<String> ROMAN_MONTHS = IntStream.rangeClosed(1, 12).mapToObj(Spelling::roman).toList();
-    private static final Set<String> GREGORIAN = Set.of("Y,YYY", "YYYY", "YYY", "YY", "Y", "MONTH", "MON", "MM", "RM", "WW", "W", "DDD", "DD", "D");
+    private static final List<String> MONTHS =
+            Stream.of(Month.values()).map(Month::name).toList();
+    private static final List<String> DAYS =
+            Stream.of(DayOfWeek.values()).map(DayOfWeek::name).toList();
+    private static final List<String> ROMAN_MONTHS =
+            IntStream.rangeClosed(1, 12).mapToObj(Spelling::roman).toList();
+    private static final Set<String> GREGORIAN =
+            Set.of("Y,YYY", "YYYY", "YYY", "YY", "Y", "MONTH", "MON", "MM", "RM", "WW", "W", "DDD", "DD", "D");
 
-    private enum Field { BC, CENTURY, YEAR, QUARTER, MONTH, WEEK, WEEK_OF_MONTH, DAY, DAY_OF_YEAR, DAY_OF_WEEK, JULIAN_DAY, PM, HOUR, MINUTE, SECOND, SECOND_OF_DAY, ZONE_HOUR, ZONE_MINUTE }
+    private enum Field {
+        BC,
+        CENTURY,
+        YEAR,
+        QUARTER,
+        MONTH,
+        WEEK,
+        WEEK_OF_MONTH,
+        DAY,
+        DAY_OF_YEAR,
+        DAY_OF_WEEK,
+        JULIAN_DAY,
+        PM,
+        HOUR,
+        MINUTE,
+        SECOND,
+        SECOND_OF_DAY,
+        ZONE_HOUR,
+        ZONE_MINUTE
+    }
 
     private final String text;
     private final Map<Field, Integer> fields = new EnumMap<>(Field.class);
     private int index;
     /** The number of input characters that were skipped in excess of the separators in the template. */
     private int skipped;
+
     private boolean exact;
     private boolean iso;
     private boolean gregorian;
@@ -57,13 +81,23 @@ final class TemplateParser {
                 case "FX" -> exact = true;
                 case Token.SEPARATOR -> skipSeparator();
                 case Token.TEXT -> skipText(token.text().length());
-                default -> readField(token, i + 1 < tokens.size() && tokens.get(i + 1).width() > 0);
+                default ->
+                    readField(token, i + 1 < tokens.size() && tokens.get(i + 1).width() > 0);
             }
         }
-        if (iso && gregorian) { throw invalid("invalid combination of date conventions").withHint("Do not mix Gregorian and ISO week date fields."); }
+        if (iso && gregorian) {
+            throw invalid("invalid combination of date conventions")
+                    .withHint("Do not mix Gregorian and ISO week date fields.");
+        }
     }
 
-    private void skipSeparator() { if (exact || !Character.isLetterOrDigit(peek())) { index++; } else { skipped--; } }
+    private void skipSeparator() {
+        if (exact || !Character.isLetterOrDigit(peek())) {
+            index++;
+        } else {
+            skipped--;
+        }
+    }
 
     private void skipText(int length) {
         int alreadySkipped = Math.max(0, Math.min(skipped, length));
@@ -71,15 +105,23 @@ final class TemplateParser {
         index += length - alreadySkipped;
     }
 
-    private void skipSpaces() { while (!exact && Character.isWhitespace(peek())) { index++; skipped++; } }
+    private void skipSpaces() {
+        while (!exact && Character.isWhitespace(peek())) {
+            index++;
+            skipped++;
+        }
+    }
 
     private void readField(Token token, boolean beforeDigits) {
         skipSpaces();
         iso |= token.keyword().startsWith("I");
         gregorian |= GREGORIAN.contains(token.keyword());
-        if (token.width() == 0) { readWord(token); } else {
+        if (token.width() == 0) {
+            readWord(token);
+        } else {
             int start = index;
-            int value = integer(token, beforeDigits && token.padded() && token.ordinal().isEmpty() ? token.width() : 0);
+            int value = integer(
+                    token, beforeDigits && token.padded() && token.ordinal().isEmpty() ? token.width() : 0);
             storeNumber(token, value, index - start);
             index += token.ordinal().length();
         }
@@ -119,12 +161,17 @@ final class TemplateParser {
     }
 
     /** Completes a year of fewer than four digits to the one nearest to 2020. */
-    private static int nearestYear(int value) { return value + (value < 70 ? 2000 : value < 100 ? 1900 : value < 520 ? 2000 : 1000); }
+    private static int nearestYear(int value) {
+        return value + (value < 70 ? 2000 : value < 100 ? 1900 : value < 520 ? 2000 : 1000);
+    }
 
     private void addFraction(Token token, int value, int digits) {
-        BigDecimal seconds = BigDecimal.valueOf(value, Math.min(digits, token.keyword().equals("MS") ? 3 : 6));
+        BigDecimal seconds =
+                BigDecimal.valueOf(value, Math.min(digits, token.keyword().equals("MS") ? 3 : 6));
         ChronoField.MICRO_OF_SECOND.checkValidValue(seconds.movePointRight(6).longValue());
-        micros += seconds.setScale(token.width(), RoundingMode.HALF_UP).movePointRight(6).longValue();
+        micros += seconds.setScale(token.width(), RoundingMode.HALF_UP)
+                .movePointRight(6)
+                .longValue();
     }
 
     private void readWord(Token token) {
@@ -134,17 +181,26 @@ final class TemplateParser {
                 twelveHourClock = true;
                 set(Field.PM, choice(token, dotted ? List.of("A.M.", "P.M.") : List.of("AM", "PM")));
             }
-            case "AD", "BC", "A.D.", "B.C." -> set(Field.BC, choice(token, dotted ? List.of("A.D.", "B.C.") : List.of("AD", "BC")));
+            case "AD", "BC", "A.D.", "B.C." ->
+                set(Field.BC, choice(token, dotted ? List.of("A.D.", "B.C.") : List.of("AD", "BC")));
             case "MONTH", "MON" -> set(Field.MONTH, choice(token, MONTHS) + 1);
             case "RM" -> set(Field.MONTH, choice(token, ROMAN_MONTHS) + 1);
             case "DAY", "DY" -> set(Field.DAY_OF_WEEK, choice(token, DAYS) + 1);
-            default -> { if (token.keyword().equals("TZ") && Character.isLetter(peek())) { readZoneName(token); } else { readOffset(token); } }
+            default -> {
+                if (token.keyword().equals("TZ") && Character.isLetter(peek())) {
+                    readZoneName(token);
+                } else {
+                    readOffset(token);
+                }
+            }
         }
     }
 
     private void readZoneName(Token token) {
         int start = index;
-        while (Character.isLetter(peek())) { index++; }
+        while (Character.isLetter(peek())) {
+            index++;
+        }
         try {
             namedZone = DateTimes.zone(text.substring(start, index));
         } catch (TarnException e) {
@@ -170,76 +226,123 @@ final class TemplateParser {
         int bestLength = 0;
         for (int i = 0; i < names.size(); i++) {
             int length = abbreviated ? 3 : names.get(i).length();
-            if (length > bestLength && text.regionMatches(true, index, names.get(i), 0, length)) { best = i; bestLength = length; }
+            if (length > bestLength && text.regionMatches(true, index, names.get(i), 0, length)) {
+                best = i;
+                bestLength = length;
+            }
         }
-        if (best < 0) { throw invalidValue(token, index); }
+        if (best < 0) {
+            throw invalidValue(token, index);
+        }
         index += bestLength;
         return best;
     }
 
     /** Reads an integer of exactly {@code width} characters, or of any length if the width is 0. */
     private int integer(Token token, int width) {
-        while (Character.isWhitespace(peek())) { index++; }
+        while (Character.isWhitespace(peek())) {
+            index++;
+        }
         int start = index;
         int sign = peek() == '-' ? -1 : 1;
         index += peek() == '-' || peek() == '+' ? 1 : 0;
         int firstDigit = index;
         int value = 0;
-        while (isDigit(index) && (width == 0 || index - start < width)) { value = Math.toIntExact(value * 10L + text.charAt(index++) - '0'); }
-        if (index == firstDigit || index - start < width) { throw invalidValue(token, start); }
+        while (isDigit(index) && (width == 0 || index - start < width)) {
+            value = Math.toIntExact(value * 10L + text.charAt(index++) - '0');
+        }
+        if (index == firstDigit || index - start < width) {
+            throw invalidValue(token, start);
+        }
         return sign * value;
     }
 
-    private boolean isDigit(int position) { return position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9'; }
+    private boolean isDigit(int position) {
+        return position < text.length() && text.charAt(position) >= '0' && text.charAt(position) <= '9';
+    }
 
-    private char peek() { return index < text.length() ? text.charAt(index) : 0; }
+    private char peek() {
+        return index < text.length() ? text.charAt(index) : 0;
+    }
 
     private void set(Field field, int value) {
-        if (get(field) != 0 && get(field) != value) { throw invalid("conflicting values for the " + field + " field in formatting string"); }
+        if (get(field) != 0 && get(field) != value) {
+            throw invalid("conflicting values for the " + field + " field in formatting string");
+        }
         fields.put(field, value);
     }
 
-    private int get(Field field) { return fields.getOrDefault(field, 0); }
+    private int get(Field field) {
+        return fields.getOrDefault(field, 0);
+    }
 
     /** Returns a one-based field. Zero counts as absent. */
-    private int getOrFirst(Field field) { return get(field) == 0 ? 1 : get(field); }
+    private int getOrFirst(Field field) {
+        return get(field) == 0 ? 1 : get(field);
+    }
 
-    long date() { return DateTimes.checkDay(localDate().toEpochDay()); }
+    long date() {
+        return DateTimes.checkDay(localDate().toEpochDay());
+    }
 
     private LocalDate localDate() {
-        if (get(Field.JULIAN_DAY) != 0) { return LocalDate.EPOCH.with(JulianFields.JULIAN_DAY, get(Field.JULIAN_DAY)); }
-        long weekStart = (get(Field.WEEK) - 1L) * 7;
-        int dayOfYear = get(Field.WEEK) == 0 ? get(Field.DAY_OF_YEAR) : Math.toIntExact(weekStart + (iso ? getOrFirst(Field.DAY_OF_WEEK) : 1));
-        if (dayOfYear != 0 && (get(Field.MONTH) == 0 || get(Field.DAY) == 0)) {
-            if (year() == 0 && get(Field.BC) == 0) { throw invalid("cannot calculate day of year without year information"); }
-            return iso ? LocalDate.of(year(), 1, 4).with(DayOfWeek.MONDAY).plusDays(dayOfYear - 1L) : LocalDate.ofYearDay(year(), dayOfYear);
+        if (get(Field.JULIAN_DAY) != 0) {
+            return LocalDate.EPOCH.with(JulianFields.JULIAN_DAY, get(Field.JULIAN_DAY));
         }
-        int day = get(Field.WEEK_OF_MONTH) == 0 ? getOrFirst(Field.DAY) : Math.toIntExact(get(Field.WEEK_OF_MONTH) * 7L - 6);
+        long weekStart = (get(Field.WEEK) - 1L) * 7;
+        int dayOfYear = get(Field.WEEK) == 0
+                ? get(Field.DAY_OF_YEAR)
+                : Math.toIntExact(weekStart + (iso ? getOrFirst(Field.DAY_OF_WEEK) : 1));
+        if (dayOfYear != 0 && (get(Field.MONTH) == 0 || get(Field.DAY) == 0)) {
+            if (year() == 0 && get(Field.BC) == 0) {
+                throw invalid("cannot calculate day of year without year information");
+            }
+            return iso
+                    ? LocalDate.of(year(), 1, 4).with(DayOfWeek.MONDAY).plusDays(dayOfYear - 1L)
+                    : LocalDate.ofYearDay(year(), dayOfYear);
+        }
+        int day = get(Field.WEEK_OF_MONTH) == 0
+                ? getOrFirst(Field.DAY)
+                : Math.toIntExact(get(Field.WEEK_OF_MONTH) * 7L - 6);
         return LocalDate.of(year(), getOrFirst(Field.MONTH), day);
     }
 
     private int year() {
         long year = get(Field.YEAR);
         long century = get(Field.CENTURY);
-        if (century != 0 && (shortYear || year == 0)) { year = (century - 1) * 100 + (year == 0 ? 1 : (year - 1) % 100 + 1); }
+        if (century != 0 && (shortYear || year == 0)) {
+            year = (century - 1) * 100 + (year == 0 ? 1 : (year - 1) % 100 + 1);
+        }
         long signed = get(Field.BC) == 0 ? year : -year;
         return Math.toIntExact(signed < 0 ? signed + 1 : signed);
     }
 
     long timestamp(ZoneId sessionZone) {
         int hour = get(Field.HOUR);
-        if (twelveHourClock && (hour < 1 || hour > 12)) { throw invalid("hour \"" + hour + "\" is invalid for the 12-hour clock").withHint("Use HH24, or an hour between 1 and 12."); }
-        LocalTime time = get(Field.SECOND_OF_DAY) != 0 ? LocalTime.ofSecondOfDay(get(Field.SECOND_OF_DAY))
-                : LocalTime.of(twelveHourClock ? hour % 12 + 12 * get(Field.PM) : hour, get(Field.MINUTE), get(Field.SECOND));
+        if (twelveHourClock && (hour < 1 || hour > 12)) {
+            throw invalid("hour \"" + hour + "\" is invalid for the 12-hour clock")
+                    .withHint("Use HH24, or an hour between 1 and 12.");
+        }
+        LocalTime time = get(Field.SECOND_OF_DAY) != 0
+                ? LocalTime.ofSecondOfDay(get(Field.SECOND_OF_DAY))
+                : LocalTime.of(
+                        twelveHourClock ? hour % 12 + 12 * get(Field.PM) : hour, get(Field.MINUTE), get(Field.SECOND));
         int sign = westOfUtc ? -1 : 1;
-        ZoneId zone = fields.containsKey(Field.ZONE_HOUR) ? ZoneOffset.ofHoursMinutes(sign * get(Field.ZONE_HOUR), sign * get(Field.ZONE_MINUTE)) : Objects.requireNonNullElse(namedZone, sessionZone);
-        return DateTimes.fromLocal(DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros), zone);
+        ZoneId zone = fields.containsKey(Field.ZONE_HOUR)
+                ? ZoneOffset.ofHoursMinutes(sign * get(Field.ZONE_HOUR), sign * get(Field.ZONE_MINUTE))
+                : Objects.requireNonNullElse(namedZone, sessionZone);
+        return DateTimes.fromLocal(
+                DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros), zone);
     }
 
     private TarnException invalidValue(Token token, int start) {
-        String value = text.substring(Math.min(start, text.length()), Math.min(text.length(), start + token.text().length()));
+        String value = text.substring(
+                Math.min(start, text.length()),
+                Math.min(text.length(), start + token.text().length()));
         return invalid("invalid value \"" + value + "\" for \"" + token.text() + "\"");
     }
 
-    private static TarnException invalid(String message) { return new TarnException(ErrorCode.INVALID_DATETIME, message); }
+    private static TarnException invalid(String message) {
+        return new TarnException(ErrorCode.INVALID_DATETIME, message);
+    }
 }

@@ -1,8 +1,8 @@
 package org.tarndb.planner.function.format;
 
-import org.tarndb.storage.error.ErrorCode;
 import java.util.List;
 import java.util.Locale;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** A tokenizer for templates, which consist of keywords, quoted text and other characters. */
@@ -13,13 +13,19 @@ final class TemplateScanner {
     private int index;
 
     TemplateScanner(String template) {
-        if (template.length() > MAX_LENGTH) { throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "format is longer than " + MAX_LENGTH + " characters"); }
+        if (template.length() > MAX_LENGTH) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "format is longer than " + MAX_LENGTH + " characters");
+        }
         this.template = template;
     }
 
-    boolean hasNext() { return index < template.length(); }
+    boolean hasNext() {
+        return index < template.length();
+    }
 
-    boolean atQuote() { return template.startsWith("\"", index); }
+    boolean atQuote() {
+        return template.startsWith("\"", index);
+    }
 
     /** Consumes the first keyword that matches as written or in lower case. Returns its spelling, or an empty string. */
     String keyword(List<String> keywords) {

@@ -13,9 +13,13 @@ public final class LikePattern {
         boolean escaped = false;
         for (int i = 0; i < pattern.length(); i = pattern.offsetByCodePoints(i, 1)) {
             int c = pattern.codePointAt(i);
-            if (!escaped && (c == escape || c == '\\')) { result.append('\\'); }
+            if (!escaped && (c == escape || c == '\\')) {
+                result.append('\\');
+            }
             escaped = !escaped && c == escape;
-            if (!escaped) { result.appendCodePoint(c); }
+            if (!escaped) {
+                result.appendCodePoint(c);
+            }
         }
         return result.toString();
     }
@@ -24,7 +28,9 @@ public final class LikePattern {
     public static String prefix(String pattern) {
         StringBuilder prefix = new StringBuilder();
         for (int i = 0; i < pattern.length() && pattern.charAt(i) != '%' && pattern.charAt(i) != '_'; i++) {
-            if (pattern.charAt(i) != '\\' || ++i < pattern.length()) { prefix.append(pattern.charAt(i)); }
+            if (pattern.charAt(i) != '\\' || ++i < pattern.length()) {
+                prefix.append(pattern.charAt(i));
+            }
         }
         return prefix.toString();
     }
@@ -45,7 +51,9 @@ public final class LikePattern {
             if (c == '%') {
                 retryToken = ++token;
                 retryIndex = index;
-                if (token == pattern.length()) { return true; }
+                if (token == pattern.length()) {
+                    return true;
+                }
             } else if (c == '_') {
                 index += Character.charCount(text.codePointAt(index));
                 token++;
@@ -56,9 +64,13 @@ public final class LikePattern {
                 token = retryToken;
                 retryIndex = nextCandidate(text, retryIndex, pattern.charAt(token));
                 index = retryIndex;
-            } else { return false; }
+            } else {
+                return false;
+            }
         }
-        while (token < pattern.length() && pattern.charAt(token) == '%') { token++; }
+        while (token < pattern.length() && pattern.charAt(token) == '%') {
+            token++;
+        }
         return token == pattern.length();
     }
 
@@ -69,7 +81,9 @@ public final class LikePattern {
     }
 
     private static char escaped(String pattern, int index) {
-        if (index == pattern.length()) { throw new TarnException(ErrorCode.INVALID_ESCAPE, "LIKE pattern must not end with escape character"); }
+        if (index == pattern.length()) {
+            throw new TarnException(ErrorCode.INVALID_ESCAPE, "LIKE pattern must not end with escape character");
+        }
         return pattern.charAt(index);
     }
 }

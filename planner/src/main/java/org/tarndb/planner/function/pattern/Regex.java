@@ -1,10 +1,10 @@
 package org.tarndb.planner.function.pattern;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.pattern.RegexTranslator.Fragment;
 import org.tarndb.planner.function.pattern.RegexTranslator.Preference;
 
@@ -24,9 +24,13 @@ public final class Regex {
 
     private Regex(Fragment translated) {
         boolean shortest = translated.preference() == Preference.SHORTEST;
-        this.extent = shortest ? Pattern.compile(translated.reluctant()) : Pattern.compile(translated.regex(), Pattern.LONGEST_MATCH);
+        this.extent = shortest
+                ? Pattern.compile(translated.reluctant())
+                : Pattern.compile(translated.regex(), Pattern.LONGEST_MATCH);
         this.groups = shortest ? Pattern.compile(translated.regex()) : null;
-        if (extent.groupCount() > MAX_GROUPS) { throw RegexTranslator.tooComplex(); }
+        if (extent.groupCount() > MAX_GROUPS) {
+            throw RegexTranslator.tooComplex();
+        }
     }
 
     /**
@@ -34,7 +38,9 @@ public final class Regex {
      *
      * @throws TarnException INVALID_REGULAR_EXPRESSION, or FEATURE_NOT_SUPPORTED for constructs that need backtracking
      */
-    public static Regex compile(String pattern, String flags) { return guarded(() -> new Regex(RegexTranslator.translate(pattern, flags))); }
+    public static Regex compile(String pattern, String flags) {
+        return guarded(() -> new Regex(RegexTranslator.translate(pattern, flags)));
+    }
 
     /** Translates the failures of RE2/J, which recurses over the pattern both to compile and to match it. */
     private static <T> T guarded(Supplier<T> operation) {
@@ -48,15 +54,21 @@ public final class Regex {
     }
 
     /** Returns whether the text contains a match. {@code poll} is called regularly and throws to stop the search. */
-    public boolean occursIn(String text, Runnable poll) { return guarded(() -> extent.matcher(new PolledText(text, poll)).find()); }
+    public boolean occursIn(String text, Runnable poll) {
+        return guarded(() -> extent.matcher(new PolledText(text, poll)).find());
+    }
 
     /** Returns the first match at or after a UTF-16 offset, or null. */
     public @Nullable Match find(String text, int from, Runnable poll) {
         Matcher matcher = extent.matcher(new PolledText(text, poll));
-        if (from > text.length() || !guarded(() -> matcher.find(from))) { return null; }
+        if (from > text.length() || !guarded(() -> matcher.find(from))) {
+            return null;
+        }
         return guarded(() -> {
             Matcher inner = groups == null ? null : groups.matcher(new PolledText(matcher.group(), poll));
-            return inner != null && inner.matches() ? new Match(text, inner, matcher.start(), poll) : new Match(text, matcher, 0, poll);
+            return inner != null && inner.matches()
+                    ? new Match(text, inner, matcher.start(), poll)
+                    : new Match(text, matcher, 0, poll);
         });
     }
 
@@ -78,30 +90,53 @@ public final class Regex {
             }
         }
 
-        public int groupCount() { return starts.length - 1; }
+        public int groupCount() {
+            return starts.length - 1;
+        }
 
-        public int start(int group) { return starts[group]; }
+        public int start(int group) {
+            return starts[group];
+        }
 
-        public int end(int group) { return ends[group]; }
+        public int end(int group) {
+            return ends[group];
+        }
 
         /** Returns the text of a group, or null if it does not exist or did not take part in the match. */
-        public @Nullable String group(int group) { return group > groupCount() || starts[group] < 0 ? null : text.substring(starts[group], ends[group]); }
+        public @Nullable String group(int group) {
+            return group > groupCount() || starts[group] < 0 ? null : text.substring(starts[group], ends[group]);
+        }
 
         /** Returns the following match, or null. */
         public @Nullable Match next() {
             int end = end(0);
-            if (end > start(0)) { return find(text, end, poll); }
+            if (end > start(0)) {
+                return find(text, end, poll);
+            }
             return end == text.length() ? null : find(text, text.offsetByCodePoints(end, 1), poll);
         }
     }
 
     private record PolledText(String text, Runnable poll) implements CharSequence {
-        @Override public int length() { return text.length(); }
+        @Override
+        public int length() {
+            return text.length();
+        }
 
-        @Override public char charAt(int index) { poll.run(); return text.charAt(index); }
+        @Override
+        public char charAt(int index) {
+            poll.run();
+            return text.charAt(index);
+        }
 
-        @Override public CharSequence subSequence(int start, int end) { return text.substring(start, end); }
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return text.substring(start, end);
+        }
 
-        @Override public String toString() { return text; }
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 }

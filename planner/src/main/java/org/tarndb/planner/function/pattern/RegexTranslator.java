@@ -1,10 +1,10 @@
 package org.tarndb.planner.function.pattern;
 
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.tarndb.storage.error.ErrorCode;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -20,7 +20,11 @@ final class RegexTranslator {
     private static final String CONTROL_CHARACTERS = "\007\b\\\033\f\n\r\t\013";
 
     /** Whether an expression prefers the longest or the shortest match. Its first quantifier decides. */
-    enum Preference { NONE, LONGEST, SHORTEST }
+    enum Preference {
+        NONE,
+        LONGEST,
+        SHORTEST
+    }
 
     /**
      * A translated subexpression.
@@ -29,13 +33,20 @@ final class RegexTranslator {
      * @param size the approximate number of instructions
      */
     record Fragment(String regex, String reluctant, Preference preference, long size) {
-        Fragment { checkSize(size); }
+        Fragment {
+            checkSize(size);
+        }
 
-        static Fragment of(String regex) { return new Fragment(regex, regex, Preference.NONE, 1); }
+        static Fragment of(String regex) {
+            return new Fragment(regex, regex, Preference.NONE, 1);
+        }
 
         static Fragment join(List<Fragment> parts, String separator, Preference preference) {
-            return new Fragment(parts.stream().map(Fragment::regex).collect(Collectors.joining(separator)),
-                    parts.stream().map(Fragment::reluctant).collect(Collectors.joining(separator)), preference, 1 + parts.stream().mapToLong(Fragment::size).sum());
+            return new Fragment(
+                    parts.stream().map(Fragment::regex).collect(Collectors.joining(separator)),
+                    parts.stream().map(Fragment::reluctant).collect(Collectors.joining(separator)),
+                    preference,
+                    1 + parts.stream().mapToLong(Fragment::size).sum());
         }
     }
 
@@ -48,7 +59,9 @@ final class RegexTranslator {
     private boolean expanded;
     private boolean literal;
 
-    private RegexTranslator(String pattern) { this.pattern = pattern; }
+    private RegexTranslator(String pattern) {
+        this.pattern = pattern;
+    }
 
     static Fragment translate(String pattern, String flags) {
         checkSize(pattern.length());
@@ -57,15 +70,30 @@ final class RegexTranslator {
         return translator.expression();
     }
 
-    static void checkSize(long size) { if (size > MAX_SIZE) { throw tooComplex(); } }
+    static void checkSize(long size) {
+        if (size > MAX_SIZE) {
+            throw tooComplex();
+        }
+    }
 
-    static TarnException tooComplex() { return invalid("regular expression is too complex"); }
+    static TarnException tooComplex() {
+        return invalid("regular expression is too complex");
+    }
 
     private Fragment expression() {
         literal = literal || accept("***=");
-        if (!literal) { embeddedOptions(); }
-        Fragment body = literal ? Fragment.of(pattern.substring(index).codePoints().mapToObj(RegexTranslator::quote).collect(Collectors.joining())) : alternatives();
-        if (!literal && index < pattern.length()) { throw invalid("parentheses () not balanced"); }
+        if (!literal) {
+            embeddedOptions();
+        }
+        Fragment body = literal
+                ? Fragment.of(pattern.substring(index)
+                        .codePoints()
+                        .mapToObj(RegexTranslator::quote)
+                        .collect(Collectors.joining()))
+                : alternatives();
+        if (!literal && index < pattern.length()) {
+            throw invalid("parentheses () not balanced");
+        }
         String options = (ignoreCase ? "(?i)" : "") + (multiline ? "(?m)" : "") + (dotMatchesNewline ? "(?s)" : "");
         return Fragment.join(List.of(Fragment.of(options), body), "", body.preference);
     }
@@ -73,7 +101,9 @@ final class RegexTranslator {
     private void embeddedOptions() {
         accept("***:");
         if (Character.isLetter(peek(2)) && accept("(?")) {
-            while (!accept(")")) { setOption((char) next(), ErrorCode.INVALID_REGULAR_EXPRESSION); }
+            while (!accept(")")) {
+                setOption((char) next(), ErrorCode.INVALID_REGULAR_EXPRESSION);
+            }
         }
     }
 
@@ -93,7 +123,9 @@ final class RegexTranslator {
 
     private Fragment alternatives() {
         List<Fragment> branches = new ArrayList<>();
-        do { branches.add(branch()); } while (accept("|"));
+        do {
+            branches.add(branch());
+        } while (accept("|"));
         return branches.size() == 1 ? branches.get(0) : Fragment.join(branches, "|", Preference.LONGEST);
     }
 
@@ -114,92 +146,140 @@ final class RegexTranslator {
             if (pattern.startsWith("(?#", index) || (expanded && peek(0) == '#')) {
                 int end = pattern.indexOf(peek(0) == '#' ? '\n' : ')', index);
                 index = end < 0 ? pattern.length() : end + 1;
-            } else if (expanded && Character.isWhitespace(peek(0))) { index++; }
-            else { return; }
+            } else if (expanded && Character.isWhitespace(peek(0))) {
+                index++;
+            } else {
+                return;
+            }
         }
     }
 
     /** Translates a zero-width assertion, or returns null if none follows. */
     private @Nullable String constraint(List<Fragment> preceding) {
-        if (peek(0) == '^' || peek(0) == '$') { return Character.toString(next()); }
-        if (accept("\\m") || accept("[[:<:]]")) { return wordBoundary(pattern.substring(index).matches("(?s)\\(*(\\w|\\\\[wd])\\)*+([^*?{].*)?")); }
+        if (peek(0) == '^' || peek(0) == '$') {
+            return Character.toString(next());
+        }
+        if (accept("\\m") || accept("[[:<:]]")) {
+            return wordBoundary(pattern.substring(index).matches("(?s)\\(*(\\w|\\\\[wd])\\)*+([^*?{].*)?"));
+        }
         if (accept("\\M") || accept("[[:>:]]")) {
             String last = preceding.isEmpty() ? "" : preceding.get(preceding.size() - 1).regex;
             return wordBoundary(last.replace("[" + WORD + "]", "w").matches("(?s).*\\w]?[+)]*"));
         }
         int position = peek(0) == '\\' ? "AZyY".indexOf(peek(1)) : -1;
-        if (position < 0) { return null; }
+        if (position < 0) {
+            return null;
+        }
         index += 2;
         return "\\" + "AzbB".charAt(position);
     }
 
     /** RE2 does not distinguish the start of a word from its end, so the adjacent atom must. */
     private static String wordBoundary(boolean nextToWordCharacter) {
-        if (!nextToWordCharacter) { throw unsupported("\\m and \\M without an adjacent word character"); }
+        if (!nextToWordCharacter) {
+            throw unsupported("\\m and \\M without an adjacent word character");
+        }
         return "\\b";
     }
 
     private Fragment atom() {
-        if (atQuantifier()) { throw invalid("quantifier operand invalid"); }
+        if (atQuantifier()) {
+            throw invalid("quantifier operand invalid");
+        }
         String shorthand = shorthandClass();
-        if (shorthand != null) { return Fragment.of("[" + shorthand + "]"); }
-        if (accept("\\W")) { return Fragment.of("[^" + WORD + "]"); }
-        if (accept("(")) { return group(); }
+        if (shorthand != null) {
+            return Fragment.of("[" + shorthand + "]");
+        }
+        if (accept("\\W")) {
+            return Fragment.of("[^" + WORD + "]");
+        }
+        if (accept("(")) {
+            return group();
+        }
         return Fragment.of(accept("[") ? brackets() : accept(".") ? "." : quote(character()));
     }
 
     private Fragment group() {
-        if (accept("?=") || accept("?!") || accept("?<=") || accept("?<!")) { throw unsupported("lookahead and lookbehind constraints"); }
-        if (++depth > MAX_DEPTH) { throw tooComplex(); }
+        if (accept("?=") || accept("?!") || accept("?<=") || accept("?<!")) {
+            throw unsupported("lookahead and lookbehind constraints");
+        }
+        if (++depth > MAX_DEPTH) {
+            throw tooComplex();
+        }
         String open = accept("?:") ? "(?:" : "(";
         Fragment body = alternatives();
         depth--;
-        if (!accept(")")) { throw invalid("parentheses () not balanced"); }
+        if (!accept(")")) {
+            throw invalid("parentheses () not balanced");
+        }
         return Fragment.join(List.of(Fragment.of(open), body, Fragment.of(")")), "", body.preference);
     }
 
-    private boolean atQuantifier() { return "*+?".indexOf(peek(0)) >= 0 || (peek(0) == '{' && Character.isDigit(peek(1))); }
+    private boolean atQuantifier() {
+        return "*+?".indexOf(peek(0)) >= 0 || (peek(0) == '{' && Character.isDigit(peek(1)));
+    }
 
     private Fragment quantified(Fragment atom) {
         skipComments();
-        if (!atQuantifier()) { return atom; }
+        if (!atQuantifier()) {
+            return atom;
+        }
         int start = index;
         int copies = next() == '{' ? repetitions() : 1;
         String quantifier = pattern.substring(start, index);
         boolean shortest = accept("?");
         boolean fixed = quantifier.startsWith("{") && !quantifier.contains(",");
         String reluctant = atom.reluctant + quantifier + "?";
-        return new Fragment(shortest && !fixed ? reluctant : atom.regex + quantifier, reluctant,
-                fixed ? atom.preference : shortest ? Preference.SHORTEST : Preference.LONGEST, (atom.size + 1) * copies);
+        return new Fragment(
+                shortest && !fixed ? reluctant : atom.regex + quantifier,
+                reluctant,
+                fixed ? atom.preference : shortest ? Preference.SHORTEST : Preference.LONGEST,
+                (atom.size + 1) * copies);
     }
 
     private int repetitions() {
         int min = number(10, 1, 4);
         int max = accept(",") && peek(0) != '}' ? number(10, 1, 4) : min;
-        if (!accept("}") || min > max || max > MAX_REPETITIONS) { throw invalid("invalid repetition count(s)"); }
+        if (!accept("}") || min > max || max > MAX_REPETITIONS) {
+            throw invalid("invalid repetition count(s)");
+        }
         return Math.max(max, 1);
     }
 
     private String brackets() {
         StringBuilder list = new StringBuilder("[");
-        if (accept("^")) { list.append(dotMatchesNewline ? "^" : "^\\n"); }
-        do { list.append(bracketItem()); } while (!accept("]"));
+        if (accept("^")) {
+            list.append(dotMatchesNewline ? "^" : "^\\n");
+        }
+        do {
+            list.append(bracketItem());
+        } while (!accept("]"));
         return list.append(']').toString();
     }
 
     private String bracketItem() {
-        if (accept("[.") || accept("[=")) { throw unsupported("collating elements and equivalence classes"); }
-        if (accept("\\W")) { return "\\p{C}\\p{M}\\p{Nl}\\p{No}\\p{Pd}\\p{Pe}\\p{Pf}\\p{Pi}\\p{Po}\\p{Ps}\\p{S}\\p{Z}"; }
+        if (accept("[.") || accept("[=")) {
+            throw unsupported("collating elements and equivalence classes");
+        }
+        if (accept("\\W")) {
+            return "\\p{C}\\p{M}\\p{Nl}\\p{No}\\p{Pd}\\p{Pe}\\p{Pf}\\p{Pi}\\p{Po}\\p{Ps}\\p{S}\\p{Z}";
+        }
         String characterClass = accept("[:") ? namedClass() : shorthandClass();
         String first = characterClass == null ? quote(character()) : characterClass;
-        if (peek(1) == ']' || !accept("-")) { return first; }
-        if (characterClass != null) { throw invalid("invalid character range"); }
+        if (peek(1) == ']' || !accept("-")) {
+            return first;
+        }
+        if (characterClass != null) {
+            throw invalid("invalid character range");
+        }
         return first + "-" + quote(character());
     }
 
     private String namedClass() {
         StringBuilder name = new StringBuilder();
-        while (!accept(":]")) { name.appendCodePoint(next()); }
+        while (!accept(":]")) {
+            name.appendCodePoint(next());
+        }
         return switch (name.toString()) {
             case "alpha" -> "\\p{L}";
             case "alnum" -> "\\p{L}\\p{Nd}";
@@ -214,14 +294,16 @@ final class RegexTranslator {
     }
 
     private @Nullable String shorthandClass() {
-        String members = peek(0) != '\\' ? null : switch (peek(1)) {
-            case 'd' -> "\\d";
-            case 'D' -> "\\D";
-            case 's' -> "[:space:]";
-            case 'S' -> "[:^space:]";
-            case 'w' -> WORD;
-            default -> null;
-        };
+        String members = peek(0) != '\\'
+                ? null
+                : switch (peek(1)) {
+                    case 'd' -> "\\d";
+                    case 'D' -> "\\D";
+                    case 's' -> "[:space:]";
+                    case 'S' -> "[:^space:]";
+                    case 'w' -> WORD;
+                    default -> null;
+                };
         index += members == null ? 0 : 2;
         return members;
     }
@@ -230,34 +312,51 @@ final class RegexTranslator {
     private int character() {
         boolean escaped = accept("\\");
         int c = next();
-        if (!escaped || !isAsciiAlphanumeric(c)) { return c; }
-        if (CONTROL_ESCAPES.indexOf(c) >= 0) { return CONTROL_CHARACTERS.charAt(CONTROL_ESCAPES.indexOf(c)); }
+        if (!escaped || !isAsciiAlphanumeric(c)) {
+            return c;
+        }
+        if (CONTROL_ESCAPES.indexOf(c) >= 0) {
+            return CONTROL_CHARACTERS.charAt(CONTROL_ESCAPES.indexOf(c));
+        }
         return switch (c) {
             case 'c' -> next() & 0x1F;
             case 'u' -> number(16, 4, 4);
             case 'U' -> number(16, 8, 8);
             case 'x' -> number(16, 1, 8);
             case '0' -> number(8, 0, 2);
-            default -> throw Character.isDigit(c) ? unsupported("back references") : invalid("invalid escape \\ sequence");
+            default ->
+                throw Character.isDigit(c) ? unsupported("back references") : invalid("invalid escape \\ sequence");
         };
     }
 
     private int number(int radix, int minDigits, int maxDigits) {
         int start = index;
         int value = 0;
-        while (index - start < maxDigits && Character.digit(peek(0), radix) >= 0) { value = value * radix + Character.digit(next(), radix); }
-        if (index - start < minDigits) { throw invalid("invalid number"); }
+        while (index - start < maxDigits && Character.digit(peek(0), radix) >= 0) {
+            value = value * radix + Character.digit(next(), radix);
+        }
+        if (index - start < minDigits) {
+            throw invalid("invalid number");
+        }
         return value;
     }
 
-    private static String quote(int c) { return isAsciiAlphanumeric(c) ? Character.toString(c) : "\\x{" + Integer.toHexString(c) + "}"; }
+    private static String quote(int c) {
+        return isAsciiAlphanumeric(c) ? Character.toString(c) : "\\x{" + Integer.toHexString(c) + "}";
+    }
 
-    private static boolean isAsciiAlphanumeric(int c) { return c < 0x80 && Character.isLetterOrDigit(c); }
+    private static boolean isAsciiAlphanumeric(int c) {
+        return c < 0x80 && Character.isLetterOrDigit(c);
+    }
 
-    private char peek(int offset) { return index + offset < pattern.length() ? pattern.charAt(index + offset) : 0; }
+    private char peek(int offset) {
+        return index + offset < pattern.length() ? pattern.charAt(index + offset) : 0;
+    }
 
     private int next() {
-        if (index >= pattern.length()) { throw invalid("unexpected end of pattern"); }
+        if (index >= pattern.length()) {
+            throw invalid("unexpected end of pattern");
+        }
         int c = pattern.codePointAt(index);
         index += Character.charCount(c);
         return c;
@@ -269,7 +368,12 @@ final class RegexTranslator {
         return found;
     }
 
-    static TarnException invalid(String problem) { return new TarnException(ErrorCode.INVALID_REGULAR_EXPRESSION, "invalid regular expression: " + problem); }
+    static TarnException invalid(String problem) {
+        return new TarnException(ErrorCode.INVALID_REGULAR_EXPRESSION, "invalid regular expression: " + problem);
+    }
 
-    private static TarnException unsupported(String feature) { return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, feature + " are not supported in regular expressions"); }
+    private static TarnException unsupported(String feature) {
+        return new TarnException(
+                ErrorCode.FEATURE_NOT_SUPPORTED, feature + " are not supported in regular expressions");
+    }
 }

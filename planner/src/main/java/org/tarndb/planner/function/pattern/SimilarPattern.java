@@ -1,7 +1,7 @@
 package org.tarndb.planner.function.pattern;
 
-import org.tarndb.storage.error.ErrorCode;
 import java.util.List;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** The translation of SIMILAR TO patterns to regular expressions. */
@@ -36,12 +36,15 @@ public final class SimilarPattern {
     }
 
     /** Returns whether a bracket would end a list, rather than be its first member or end a class like [:alpha:]. */
-private static boolean isComplete(String list) { return !list.isEmpty() && !list.equals("^") && list.lastIndexOf("[:") <= list.lastIndexOf(":]");
+    private static boolean isComplete(String list) {
+        return !list.isEmpty() && !list.equals("^") && list.lastIndexOf("[:") <= list.lastIndexOf(":]");
     }
 
     private static String separator(int index) {
         if (index >= SEPARATORS.size()) {
-            throw new TarnException(ErrorCode.INVALID_USE_OF_ESCAPE_CHARACTER, "SQL regular expression may not contain more than two escape-double-quote separators");
+            throw new TarnException(
+                    ErrorCode.INVALID_USE_OF_ESCAPE_CHARACTER,
+                    "SQL regular expression may not contain more than two escape-double-quote separators");
         }
         return SEPARATORS.get(index);
     }

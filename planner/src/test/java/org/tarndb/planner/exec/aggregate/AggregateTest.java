@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.aggregate;
 
-import org.tarndb.planner.function.AggregateFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -165,10 +165,6 @@ class AggregateTest {
                 AggregateFunction.SUM, List.of(0), true, AggregateCall.NO_FILTER, List.of(), SqlType.BIGINT);
         assertEquals(3L, aggregate(sum, SqlType.INTEGER, 1L, 2L, 2L, 1L));
     }
-
-
-
-
 
     @Test
     void computesCovarianceAndRegression() {

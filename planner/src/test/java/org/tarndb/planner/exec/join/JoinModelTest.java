@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.join;
 
-import org.tarndb.planner.function.Intrinsic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Function;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 
 /** Compares joins of random rows, including NULL and duplicate keys, with a naive nested loop model. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.window;
 
-import org.tarndb.planner.function.WindowFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.exec.TestRows;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.window.WindowFrame.Bound;
 import org.tarndb.planner.exec.window.WindowFrame.BoundKind;
@@ -23,6 +21,8 @@ import org.tarndb.planner.exec.window.WindowFrame.Exclusion;
 import org.tarndb.planner.exec.window.WindowFrame.Unit;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
