@@ -103,7 +103,7 @@ joinType
 
 tableFactor
     : (ONLY? qualifiedName STAR? | ONLY LPAREN qualifiedName RPAREN) timePoint? tableAlias?
-    | LATERAL? tableCall tableAlias?
+    | LATERAL? tableCall (tableAlias | columnDefinitions)?
     | LATERAL? subquery tableAlias?
     | LPAREN tableReference RPAREN tableAlias?
     ;
@@ -119,6 +119,11 @@ timePoint
 
 tableAlias
     : AS? identifier identifierList?
+    ;
+
+// The result columns of a function that returns a record.
+columnDefinitions
+    : (AS | AS? alias=identifier) LPAREN names+=identifier typeName (COMMA names+=identifier typeName)* RPAREN
     ;
 
 orderBy

@@ -40,7 +40,7 @@ final class UnsupportedFeatures {
 
     /** Patterns that must include the rejected token. */
     private static final List<Feature> CLAUSES = List.of(
-            new Feature("INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
+            new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
@@ -56,7 +56,6 @@ final class UnsupportedFeatures {
             new Feature("ARRAY \\[ \\[", "a multidimensional array"),
             new Feature("\\) \\. \\*", "expanding a row with .*"),
             new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"),
-            new Feature("\\w+_RECORD(SET)? \\( .*", "a column definition list"),
             new Feature(
                     "AS ((NOT )?MATERIALIZED )?\\( (INSERT|UPDATE|DELETE|MERGE)", "a data-modifying statement in WITH"),
             new Feature("INTO (\\S+ ){1,5}FROM", "SELECT INTO"));

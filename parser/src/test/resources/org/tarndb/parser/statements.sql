@@ -271,4 +271,5 @@ SELECT DISTINCT ON (a, b) t.order, 1 AS from, count(t.*), a[1], a[:2], (r).f, AR
 SELECT a = ANY ($2), a NOT ILIKE ALL (b), a NOT SIMILAR TO b ESCAPE c, (a, b) OVERLAPS (c, d), a IS NFC NORMALIZED;
 SELECT a OPERATOR(pg_catalog.~) b COLLATE "C", pg_catalog.position(a, b), f(1, days => 2), a::s.t ARRAY[3], a NOTNULL;
 WITH a AS NOT MATERIALIZED (SELECT) SELECT FROM (a JOIN b ON c) j FOR NO KEY UPDATE LIMIT 1;
+SELECT * FROM f(a) AS r (b INT, c TEXT[]), g() AS (d DATE);
 EXPLAIN (ANALYZE, COSTS OFF, FORMAT TEXT) SELECT $a$;$a$, E'\';';

@@ -1,7 +1,6 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
-import java.util.Locale;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -31,7 +30,7 @@ final class NameBuilder {
     Identifier identifier(Token token) {
         String text = token.getText();
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
-            return new Identifier(text.toLowerCase(Locale.ROOT), false, source.position(token));
+            return new Identifier(fold(text), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {
@@ -78,5 +77,14 @@ final class NameBuilder {
         boolean keyword =
                 Keywords.isKeyword(Tokenizer.lexer(last.text()).nextToken().getType());
         return QualifiedName.of(new Identifier(last.text(), last.quoted() || keyword, name.position()));
+    }
+
+    /** Converts only ASCII letters to lower case, as PostgreSQL does in a UTF-8 database. */
+    private static String fold(String name) {
+        char[] folded = name.toCharArray();
+        for (int i = 0; i < folded.length; i++) {
+            folded[i] = folded[i] <= 'Z' ? Character.toLowerCase(folded[i]) : folded[i];
+        }
+        return new String(folded);
     }
 }

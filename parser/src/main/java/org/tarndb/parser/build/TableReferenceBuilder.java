@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.Join;
@@ -13,6 +14,8 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.grammar.TarnParser.ColumnDefinitionsContext;
 import org.tarndb.parser.grammar.TarnParser.JoinSuffixContext;
 import org.tarndb.parser.grammar.TarnParser.JoinTypeContext;
 import org.tarndb.parser.grammar.TarnParser.TableAliasContext;
@@ -67,7 +70,7 @@ final class TableReferenceBuilder {
         boolean lateral = context.LATERAL() != null;
         TableAlias alias = alias(context.tableAlias());
         if (context.tableCall() != null) {
-            return call(context.tableCall(), lateral, alias, position);
+            return call(context);
         }
         if (context.subquery() != null) {
             return new DerivedTable(lateral, builders.queries.subquery(context.subquery()), alias, position);
@@ -80,18 +83,30 @@ final class TableReferenceBuilder {
                 builders.names.qualified(context.qualifiedName()), timePoint(context.timePoint()), alias, position);
     }
 
-    private TableReference call(
-            TableCallContext context, boolean lateral, @Nullable TableAlias alias, Position position) {
+    private TableReference call(TableFactorContext factor) {
+        TableCallContext context = factor.tableCall();
+        QualifiedName name = builders.names.function(context.functionName());
         List<Expression> arguments = context.subquery() == null
                 ? builders.calls.arguments(context.argument())
                 : List.of(builders.primaries.visitSubquery(context.subquery()));
+        TableAlias alias = alias(factor.tableAlias());
+        List<TypeName> types = List.of();
+        ColumnDefinitionsContext columns = factor.columnDefinitions();
+        if (columns != null) {
+            alias = new TableAlias(
+                    columns.alias == null ? name.last() : builders.names.identifier(columns.alias),
+                    builders.names.identifiers(columns.names),
+                    builders.source.position(columns));
+            types = columns.typeName().stream().map(builders.types::type).toList();
+        }
         return new TableFunction(
-                lateral,
-                builders.names.function(context.functionName()),
+                factor.LATERAL() != null,
+                name,
                 arguments,
                 context.ORDINALITY() != null,
                 alias,
-                position);
+                types,
+                builders.source.position(factor));
     }
 
     private @Nullable AsOf timePoint(@Nullable TimePointContext context) {

@@ -2,6 +2,7 @@ package org.tarndb.parser.print;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
@@ -28,6 +29,7 @@ import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.type.TypeName;
 
 /** Printer for queries and FROM items. */
 final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisitor<SqlBuffer> {
@@ -225,7 +227,18 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
                 .list(node.arguments(), out::expression)
                 .add(")")
                 .addIf(node.withOrdinality(), " WITH ORDINALITY");
-        return alias(node.alias());
+        TableAlias alias = node.alias();
+        if (alias == null || node.columnTypes().isEmpty()) {
+            return alias(alias);
+        }
+        Iterator<TypeName> types = node.columnTypes().iterator();
+        return out.add(" AS ")
+                .name(alias.name())
+                .clause(
+                        " (",
+                        alias.columns(),
+                        column -> out.name(column).add(" ").type(types.next()))
+                .add(")");
     }
 
     private SqlBuffer alias(@Nullable TableAlias alias) {

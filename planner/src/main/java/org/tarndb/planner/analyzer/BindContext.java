@@ -131,7 +131,7 @@ public final class BindContext {
         return parameters.use(node.index());
     }
 
-    SqlType type(TypeName name) {
+    public SqlType type(TypeName name) {
         return TypeNames.toSqlType(name, names);
     }
 

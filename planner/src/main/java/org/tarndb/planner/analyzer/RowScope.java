@@ -256,7 +256,9 @@ public final class RowScope implements Scope {
         if (relation == null) {
             return null;
         }
-        if (relation.source instanceof TableFunction && relation.columns.size() == 1) {
+        if (relation.source instanceof TableFunction function
+                && function.columnTypes().isEmpty()
+                && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }
         Expr row = rowOf(relation.columns);

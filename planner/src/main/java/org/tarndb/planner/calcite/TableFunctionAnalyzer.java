@@ -2,8 +2,10 @@ package org.tarndb.planner.calcite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.TableFunction;
@@ -11,13 +13,20 @@ import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
@@ -26,6 +35,9 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     private static final String CLAUSE = "functions in FROM";
 
     AnalyzedQuery analyze() {
+        if (!node.columnTypes().isEmpty()) {
+            return records();
+        }
         if (SnapshotArguments.isSnapshot(node)) {
             return snapshot();
         }
@@ -84,6 +96,9 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         List<ResultColumn> columns = new ArrayList<>();
         for (FunctionCall call : nodes) {
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
+            if (bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
+                throw invalidDefinitions("is required for functions returning \"record\"");
+            }
             calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
             for (ResolvedCall.Column column : bound.overload().columns()) {
                 columns.add(ResultColumn.of(
@@ -94,6 +109,35 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
         }
         return AnalyzedQuery.of(scan(environment.compilation().cluster(), calls, node.withOrdinality()), columns);
+    }
+
+    /** Analyzes a call with a column definition list. */
+    private AnalyzedQuery records() {
+        BoundCall bound = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE))
+                .bind(call(node.arguments()), CallKind.SET_RETURNING);
+        if (node.withOrdinality()) {
+            throw invalidDefinitions("cannot be used with WITH ORDINALITY");
+        }
+        if (bound.overload().definition().kind() != FunctionDefinition.Kind.SET_RETURNING
+                || !bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
+            throw invalidDefinitions("is only allowed for functions returning \"record\"");
+        }
+        List<SqlType.Field> fields = new ArrayList<>();
+        for (Identifier name : Objects.requireNonNull(node.alias()).columns()) {
+            fields.add(new SqlType.Field(
+                    name.text(), environment.context().type(node.columnTypes().get(fields.size()))));
+        }
+        SqlType row = SqlType.row(fields);
+        List<OutputColumn> columns = new ArrayList<>();
+        for (Expr field : RowField.all(new ColumnRef(0, row, true))) {
+            columns.add(OutputColumn.of(fields.get(columns.size()).name(), field));
+        }
+        FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
+        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false), columns);
+    }
+
+    private TarnException invalidDefinitions(String problem) {
+        return StatementErrors.errorAt(node, ErrorCode.SYNTAX_ERROR, "a column definition list " + problem);
     }
 
     static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality) {

@@ -50,11 +50,6 @@ public final class FunctionDefinition implements Function {
         return Signature.isOperator(sqlName());
     }
 
-    /** Returns whether this is a hypothetical-set aggregate, which has one direct argument for each sort key. */
-    boolean isHypothetical() {
-        return kind == Kind.ORDERED_SET_AGGREGATE && signature.variadic();
-    }
-
     boolean isComparison() {
         return implementation instanceof Intrinsic intrinsic && intrinsic.isComparison();
     }

@@ -63,6 +63,7 @@ public final class FunctionRegistry {
             chosen = resolver.choose(APPLICATION.find(name));
         }
         if (chosen == null) {
+            UnsupportedFunctions.reject(name);
             throw overloads(name).isEmpty() ? resolver.undefined().withHint(spellingHint(name)) : resolver.undefined();
         }
         return resolver.bind(chosen);

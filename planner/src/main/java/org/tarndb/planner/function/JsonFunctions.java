@@ -97,6 +97,17 @@ final class JsonFunctions implements FunctionLibrary {
                 both("json_each_text(json) -> table(key text, value text)"),
                 "Returns the members of an object as text.",
                 a -> each(a.value(0), true));
+        d.setReturning(
+                        both("json_to_record(json) -> setof record"),
+                        "Converts an object to one row. Needs a column definition list, such as `AS r (id integer)`.",
+                        a -> records(a, Collections.singletonList(a.get(0))))
+                .acceptsNulls()
+                .stable();
+        d.setReturning(
+                        both("json_to_recordset(json) -> setof record"),
+                        "Converts an array of objects to rows. Needs a column definition list.",
+                        a -> records(a, JsonValues.elements(a.value(0))))
+                .stable();
     }
 
     private static void declareTests(Declarations d) {
@@ -214,6 +225,14 @@ final class JsonFunctions implements FunctionLibrary {
                     member.getKey(), asText ? JsonValues.text(member.getValue()) : member.getValue()
                 })
                 .iterator();
+    }
+
+    private static Iterator<@Nullable Object[]> records(Arguments a, List<?> objects) {
+        if (a.resultType().equals(ResolvedCall.UNDEFINED_RECORD)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not determine the row type of the result")
+                    .withHint("Call the function in FROM with a column definition list.");
+        }
+        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, a.resultType(), a.zone())));
     }
 
     private static Json set(Arguments a, Json value) {

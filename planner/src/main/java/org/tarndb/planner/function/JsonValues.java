@@ -1,6 +1,9 @@
 package org.tarndb.planner.function;
 
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -12,6 +15,8 @@ import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
 import org.tarndb.storage.type.Json.JsonString;
 import org.tarndb.storage.type.JsonText;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * Read access to the values of both JSON types. A {@code jsonb} value is a {@link Json} tree. A {@code json} value is a
@@ -111,6 +116,39 @@ final class JsonValues {
             case "string" -> ((JsonString) (value instanceof String text ? Json.parse(text) : value)).value();
             default -> value.toString();
         };
+    }
+
+    /** Converts the members of an object to the fields with the same names. Other fields are NULL. */
+    static List<@Nullable Object> toRow(@Nullable Object object, SqlType row, ZoneId zone) {
+        Map<String, Object> byName = new HashMap<>();
+        if (object != null) {
+            members(object).forEach(member -> byName.put(member.getKey(), member.getValue()));
+        }
+        List<@Nullable Object> fields = new ArrayList<>();
+        row.fields().forEach(field -> fields.add(toSql(byName.get(field.name()), field.type(), zone)));
+        return fields;
+    }
+
+    private static @Nullable Object toSql(@Nullable Object value, SqlType type, ZoneId zone) {
+        String text = text(value);
+        if (value == null || text == null) {
+            return null;
+        }
+        if (type.kind() != TypeKind.ARRAY || typeName(value).equals("string")) {
+            boolean json = type.kind() == TypeKind.JSON || type.kind() == TypeKind.JSONB;
+            return type.parse(json ? value.toString() : text, zone);
+        }
+        if (!isArray(value)) {
+            throw new TarnException(ErrorCode.INVALID_TEXT_REPRESENTATION, "expected JSON array");
+        }
+        List<@Nullable Object> result = new ArrayList<>();
+        for (Object element : elements(value)) {
+            if (result.isEmpty() && isArray(element)) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "multidimensional arrays are not supported");
+            }
+            result.add(toSql(element, type.element(), zone));
+        }
+        return result;
     }
 
     static TarnException invalid(String message) {

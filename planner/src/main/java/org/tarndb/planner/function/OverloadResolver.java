@@ -185,9 +185,7 @@ final class OverloadResolver {
         }
         return new ResolvedCall(
                 definition,
-                definition.isComparison()
-                        ? comparedTypes()
-                        : definition.isHypothetical() ? pairedTypes() : argumentTypes(signature),
+                definition.isComparison() ? comparedTypes() : argumentTypes(signature),
                 columns,
                 defaults,
                 List.of());
@@ -231,18 +229,6 @@ final class OverloadResolver {
         return targets;
     }
 
-    /** Gives each direct argument of a hypothetical-set aggregate the same type as its sort key. */
-    private List<SqlType> pairedTypes() {
-        if (types.size() % 2 != 0) {
-            throw undefined();
-        }
-        int keys = types.size() / 2;
-        return IntStream.range(0, types.size())
-                .mapToObj(i ->
-                        Coercions.commonType("WITHIN GROUP", List.of(types.get(keys + i % keys), types.get(i % keys))))
-                .toList();
-    }
-
     private SqlType instantiate(DeclaredType declared, Signature signature) {
         if (!(declared instanceof Pseudo pseudo)) {
             return ((Concrete) declared).type();
@@ -252,6 +238,9 @@ final class OverloadResolver {
             return SqlType.TEXT;
         }
         List<SqlType> inputs = polymorphicInputs(signature, pseudo.isCompatible());
+        if (inputs.isEmpty() && pseudo == Pseudo.RECORD) {
+            return ResolvedCall.UNDEFINED_RECORD;
+        }
         if (inputs.isEmpty() && !pseudo.isCompatible()) {
             throw new TarnException(
                     ErrorCode.DATATYPE_MISMATCH, "could not determine polymorphic type because input has type unknown");

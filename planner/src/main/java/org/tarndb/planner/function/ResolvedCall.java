@@ -17,6 +17,9 @@ public record ResolvedCall(
         List<Column> columns,
         List<Default> defaults,
         List<Integer> positions) {
+    /** The result type of a function whose fields come from a column definition list. */
+    public static final SqlType UNDEFINED_RECORD = SqlType.row(List.of());
+
     /** A result column. */
     public record Column(String name, SqlType type) {}
 
@@ -35,5 +38,11 @@ public record ResolvedCall(
     /** Returns the intrinsic that implements the overload, or else its definition. */
     public Function function() {
         return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition;
+    }
+
+    /** Returns this call with a single result column of another type. */
+    public ResolvedCall withResultType(SqlType type) {
+        return new ResolvedCall(
+                definition, argumentTypes, List.of(new Column(definition.sqlName(), type)), defaults, positions);
     }
 }

@@ -6,18 +6,25 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.type.TypeName;
 
-/** A function call in FROM, such as {@code snapshot(...)}. */
+/**
+ * A function call in FROM.
+ *
+ * @param columnTypes the types of the alias's columns if they form a column definition list, otherwise empty
+ */
 public record TableFunction(
         boolean lateral,
         QualifiedName name,
         List<Expression> arguments,
         boolean withOrdinality,
         @Nullable TableAlias alias,
+        List<TypeName> columnTypes,
         Position position)
         implements TableReference {
     public TableFunction {
         arguments = List.copyOf(arguments);
+        columnTypes = List.copyOf(columnTypes);
     }
 
     @Override

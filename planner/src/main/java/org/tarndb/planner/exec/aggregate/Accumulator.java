@@ -21,6 +21,11 @@ public abstract class Accumulator {
     /** Adds the argument values at a vector position to a group. The implementation must handle NULL arguments. */
     public abstract void add(ColumnVector[] arguments, int position, int group);
 
+    /** Undoes an earlier {@link #add}. Returns false, without any change, if that cannot be done exactly. */
+    public boolean remove(ColumnVector[] arguments, int position, int group) {
+        return false;
+    }
+
     /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. */
     void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
         for (int row = 0; row < rows.size(); row++) {

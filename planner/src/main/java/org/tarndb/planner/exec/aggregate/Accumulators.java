@@ -84,12 +84,22 @@ public final class Accumulators {
 
         @Override
         public void add(ColumnVector[] arguments, int position, int group) {
+            counts[group] += weight(arguments, position);
+        }
+
+        @Override
+        public boolean remove(ColumnVector[] arguments, int position, int group) {
+            counts[group] -= weight(arguments, position);
+            return true;
+        }
+
+        private static int weight(ColumnVector[] arguments, int position) {
             for (ColumnVector argument : arguments) {
                 if (argument.isNull(position)) {
-                    return;
+                    return 0;
                 }
             }
-            counts[group]++;
+            return 1;
         }
 
         @Override

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.JsonWriter;
+import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -30,7 +31,7 @@ final class CollectingAccumulator extends BufferingAccumulator {
             case JSON_AGG -> jsonArray(rows);
             case JSON_AGG_STRICT -> jsonArray(withoutNulls(rows, 0));
             case JSON_OBJECT_AGG -> jsonObject(rows);
-            case JSON_OBJECT_AGG_STRICT -> jsonObject(withoutNulls(rows, 1));
+            case JSON_OBJECT_AGG_STRICT -> strictJsonObject(rows);
             default -> array(rows);
         };
     }
@@ -72,5 +73,12 @@ final class CollectingAccumulator extends BufferingAccumulator {
             out.add(i == 0 ? "" : ", ").key(rows.get(i)[0], types.get(0)).value(rows.get(i)[1], types.get(1));
         }
         return out.add(" }").result();
+    }
+
+    /** Omits NULL values. As in PostgreSQL, a jsonb result also omits JSON nulls. */
+    private Object strictJsonObject(List<@Nullable Object[]> rows) {
+        List<@Nullable Object[]> kept = withoutNulls(rows, 1);
+        kept.removeIf(row -> call.type().kind() == TypeKind.JSONB && Json.NULL.equals(row[1]));
+        return jsonObject(kept);
     }
 }

@@ -22,17 +22,22 @@ import org.tarndb.storage.type.TypeKind;
 /** The accumulator for SUM, SUM0 and AVG, with one subclass for each representation of the running sum. */
 abstract class SumAccumulator extends Accumulator {
     private final AggregateCall call;
+
+    /** Whether all values have the same scale. Otherwise a removed value could leave its scale in the sum. */
+    private final boolean fixedScale;
+
     private long[] counts = new long[0];
 
-    private SumAccumulator(AggregateCall call) {
+    private SumAccumulator(AggregateCall call, boolean fixedScale) {
+        this.fixedScale = fixedScale;
         this.call = call;
     }
 
     static Accumulator of(AggregateCall call, SqlType argument) {
         return switch (argument.kind()) {
             case REAL, DOUBLE_PRECISION -> new FloatSum(call);
-            case DECIMAL -> new ObjectSum<>(call, BigDecimal.class, BigDecimal.ZERO, BigDecimal::add);
-            case INTERVAL -> new ObjectSum<>(call, Interval.class, Interval.ZERO, Interval::plus);
+            case DECIMAL -> new ObjectSum<>(call, argument, BigDecimal.class, BigDecimal.ZERO, BigDecimal::add);
+            case INTERVAL -> new ObjectSum<>(call, argument, Interval.class, Interval.ZERO, Interval::plus);
             default -> new IntegerSum(call);
         };
     }
@@ -54,6 +59,22 @@ abstract class SumAccumulator extends Accumulator {
             addValue(arguments[0], position, group);
             counts[group]++;
         }
+    }
+
+    @Override
+    public final boolean remove(ColumnVector[] arguments, int position, int group) {
+        Object value = arguments[0].get(position);
+        Object inverse = null;
+        if (value instanceof Long integer && integer != Long.MIN_VALUE) {
+            inverse = -integer;
+        } else if (value instanceof BigDecimal decimal && fixedScale) {
+            inverse = decimal.negate();
+        }
+        if (inverse != null) {
+            addValue(ColumnVector.constant(arguments[0].representation(), inverse, 1), 0, group);
+            counts[group]--;
+        }
+        return value == null || inverse != null;
     }
 
     @Override
@@ -80,7 +101,7 @@ abstract class SumAccumulator extends Accumulator {
         private @Nullable BigDecimal[] carried = new @Nullable BigDecimal[0];
 
         IntegerSum(AggregateCall call) {
-            super(call);
+            super(call, true);
         }
 
         @Override
@@ -115,7 +136,7 @@ abstract class SumAccumulator extends Accumulator {
         private double[] sums = new double[0];
 
         FloatSum(AggregateCall call) {
-            super(call);
+            super(call, false);
             this.type = call.type();
         }
 
@@ -148,8 +169,8 @@ abstract class SumAccumulator extends Accumulator {
         private final BinaryOperator<T> addition;
         private final List<T> sums = new ArrayList<>();
 
-        ObjectSum(AggregateCall call, Class<T> type, T zero, BinaryOperator<T> addition) {
-            super(call);
+        ObjectSum(AggregateCall call, SqlType argument, Class<T> type, T zero, BinaryOperator<T> addition) {
+            super(call, argument.precision() != SqlType.UNSPECIFIED);
             this.type = type;
             this.zero = zero;
             this.addition = addition;

@@ -15,6 +15,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.SetReturningFunction;
@@ -67,7 +68,15 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
 
     @Override
     public double estimatedRows() {
-        return DEFAULT_ROWS;
+        double[] constants = arguments.get(0).stream()
+                .mapToDouble(argument ->
+                        argument.source() instanceof Literal literal && literal.value() instanceof Number number
+                                ? number.doubleValue()
+                                : Double.NaN)
+                .toArray();
+        boolean series = functions.get(0).definition().sqlName().equals("generate_series");
+        double rows = series ? (constants[1] - constants[0]) / constants[2] + 1 : Double.NaN;
+        return Double.isFinite(rows) ? Math.max(1, rows) : DEFAULT_ROWS;
     }
 
     @Override

@@ -9,13 +9,12 @@ import org.tarndb.planner.exec.aggregate.Accumulator;
 import org.tarndb.planner.exec.aggregate.Accumulators;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.function.ComparisonType;
-import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * An evaluator for an aggregate over the window frames of one partition. If a frame extends the previous frame, only
- * the new rows are added. Otherwise the aggregate is recomputed.
+ * An evaluator for an aggregate over the window frames of one partition. It adds the rows that enter the frame and
+ * removes those that leave it. If the accumulator cannot remove a row, the aggregate is recomputed.
  */
 final class FrameAggregate {
     private static final String NAME = "Window";
@@ -68,6 +67,9 @@ final class FrameAggregate {
             destination.copy(position, destination, position - 1);
             return;
         }
+        while (start < from && from < end && !frames.hasExclusion() && remove(start)) {
+            start++;
+        }
         if (frames.hasExclusion() || from != start || to < end) {
             context.cancellation().throwIfCancelled();
             release();
@@ -84,17 +86,18 @@ final class FrameAggregate {
     }
 
     private void add(int row) {
-        int position = partition.position(row);
-        if (call.filter() != AggregateCall.NO_FILTER) {
-            ColumnVector filter = partition.vector(row, call.filter());
-            if (filter.isNull(position) || !((BooleanVector) filter).values()[position]) {
-                return;
-            }
+        if (passesFilter(row) && (seen == null || isNew(seen, row))) {
+            accumulator.add(vectors(row, stateColumns), partition.position(row), 0);
         }
-        if (seen != null && !isNew(seen, row)) {
-            return;
-        }
-        accumulator.add(vectors(row, stateColumns), position, 0);
+    }
+
+    private boolean remove(int row) {
+        return !passesFilter(row)
+                || (seen == null && accumulator.remove(vectors(row, stateColumns), partition.position(row), 0));
+    }
+
+    private boolean passesFilter(int row) {
+        return call.filter() == AggregateCall.NO_FILTER || Boolean.TRUE.equals(partition.value(row, call.filter()));
     }
 
     private boolean isNew(KeyTable table, int row) {

@@ -1,0 +1,31 @@
+package org.tarndb.planner.function;
+
+import java.util.Map;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The families of PostgreSQL functions and operators that Tarn does not implement. */
+final class UnsupportedFunctions {
+    /** A name pattern for each feature. */
+    private static final Map<String, String> FEATURES = Map.of(
+            "jsonpath", "jsonb_path_\\w+|@\\?",
+            "text search", "\\w+_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
+            "text search or jsonpath matching", "@@",
+            "SQL/JSON", "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
+            "composite types", "jsonb?_populate_record\\w*",
+            "range types", "(int4|int8|num|ts|tstz|date)(multi)?range",
+            "geometric types", "point|line|lseg|box|polygon|circle",
+            "XML", "xml\\w+|xpath\\w*");
+
+    private UnsupportedFunctions() {}
+
+    /** Throws FEATURE_NOT_SUPPORTED if a name belongs to one of the families. */
+    static void reject(String name) {
+        FEATURES.forEach((feature, pattern) -> {
+            if (name.matches(pattern)) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, name + " is not supported")
+                        .withDetail("Tarn does not implement " + feature + ".");
+            }
+        });
+    }
+}
