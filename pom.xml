@@ -44,6 +44,7 @@
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-text.version>1.11.0</commons-text.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <guava.version>33.4.8-jre</guava.version>
     <hadoop.version>3.4.1</hadoop.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -240,6 +241,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -1,6 +1,11 @@
 /* Data manipulation statements. */
 parser grammar Dml;
 
+// WITH is factored out, so that prediction does not have to scan past it.
+dataStatement
+    : with? (orderedQuery | insert | update | delete | merge)
+    ;
+
 insert
     : INSERT INTO qualifiedName (AS identifier)? identifierList? overriding?
         (query | DEFAULT VALUES) conflictClause? returning?
@@ -11,8 +16,12 @@ overriding
     ;
 
 conflictClause
-    : ON CONFLICT (identifierList | ON CONSTRAINT identifier)?
+    : ON CONFLICT (conflictTarget | ON CONSTRAINT identifier)?
         DO (NOTHING | UPDATE SET assignmentList (WHERE expression)?)
+    ;
+
+conflictTarget
+    : LPAREN expressionList RPAREN (WHERE expression)?
     ;
 
 returning
@@ -34,21 +43,21 @@ multipleSource
     ;
 
 update
-    : UPDATE qualifiedName (AS? identifier)? SET assignmentList
+    : UPDATE ONLY? qualifiedName (AS? identifier)? SET assignmentList
         (FROM tableReference (COMMA tableReference)*)?
         (WHERE where=expression)?
         returning?
     ;
 
 delete
-    : DELETE FROM qualifiedName (AS? identifier)?
+    : DELETE FROM ONLY? qualifiedName (AS? identifier)?
         (USING tableReference (COMMA tableReference)*)?
         (WHERE where=expression)?
         returning?
     ;
 
 merge
-    : MERGE INTO qualifiedName (AS? identifier)? USING tableReference ON expression mergeBranch+ returning?
+    : MERGE INTO ONLY? qualifiedName (AS? identifier)? USING tableReference ON expression mergeBranch+ returning?
     ;
 
 mergeBranch
@@ -65,5 +74,21 @@ mergeChange
 
 mergeInsert
     : INSERT identifierList? overriding? VALUES LPAREN assignable (COMMA assignable)* RPAREN
+    | INSERT DEFAULT VALUES
     | DO NOTHING
+    ;
+
+copy
+    : COPY (qualifiedName identifierList? (FROM | TO) | subquery TO) (STRING | stream=identifier STRING?)
+        WITH? (LPAREN copyOption (COMMA copyOption)* RPAREN | legacyCopyOption*) (WHERE expression)?
+    ;
+
+copyOption
+    : label (label | STRING | EXACT_NUMBER | STAR | identifierList)?
+    ;
+
+// The syntax without parentheses, such as CSV HEADER DELIMITER ';'.
+legacyCopyOption
+    : FORCE (NOT? NULL_ | IDENTIFIER) (STAR | identifier (COMMA identifier)*)
+    | (IDENTIFIER | NULL_ | ESCAPE | BINARY | FREEZE) (AS? STRING)?
     ;

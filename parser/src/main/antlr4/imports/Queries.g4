@@ -2,7 +2,11 @@
 parser grammar Queries;
 
 query
-    : with? queryBody orderBy? (rowLimit lockClause* | lockClause+ rowLimit?)?
+    : with? orderedQuery
+    ;
+
+orderedQuery
+    : queryBody orderBy? (rowLimit lockClause* | lockClause+ rowLimit?)?
     ;
 
 with

@@ -1,6 +1,8 @@
 package org.tarndb.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.Reader;
+import java.io.Writer;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.CallableStatement;
@@ -39,7 +41,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
-final class TarnConnection implements Connection, JdbcWrapper {
+final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
     private static final String ISOLATION_SETTING = "transaction_isolation";
 
     /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
@@ -183,6 +185,16 @@ final class TarnConnection implements Connection, JdbcWrapper {
         boolean scrollable = isScrollable(type, concurrency, holdability);
         return callLocked(
                 () -> new TarnPreparedStatement(this, scrollable, session.prepare(EscapeTranslator.translate(sql))));
+    }
+
+    @Override
+    public void setCopyInput(@Nullable Reader input) throws SQLException {
+        runLocked(() -> session.setCopyInput(input));
+    }
+
+    @Override
+    public void setCopyOutput(@Nullable Writer output) throws SQLException {
+        runLocked(() -> session.setCopyOutput(output));
     }
 
     @Override

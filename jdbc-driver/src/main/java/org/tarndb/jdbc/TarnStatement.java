@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import java.io.Reader;
+import java.io.Writer;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,7 +32,7 @@ import org.tarndb.storage.error.TarnException;
  * A JDBC statement and its current result. One thread at a time may use it, but any thread may call {@link #cancel()},
  * {@link #close()} and {@link #getWarnings()}.
  */
-class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
+class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
     private static final IndexBuildListener IGNORE_PROGRESS = progress -> {};
@@ -587,6 +589,16 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher {
     public final void setIndexBuildListener(@Nullable IndexBuildListener listener) throws SQLException {
         requireOpen();
         buildListener = listener;
+    }
+
+    @Override
+    public void setCopyInput(@Nullable Reader input) throws SQLException {
+        connection.setCopyInput(input);
+    }
+
+    @Override
+    public void setCopyOutput(@Nullable Writer output) throws SQLException {
+        connection.setCopyOutput(output);
     }
 
     private void addWarning(String message) {

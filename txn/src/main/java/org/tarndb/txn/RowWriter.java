@@ -309,7 +309,7 @@ public final class RowWriter {
     }
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
-    private TableDef lockTable(TableDef table) {
+    public TableDef lockTable(TableDef table) {
         statement.lockForWriting(table.id());
         transaction.beforeRowChange();
         return statement.tableForRowsOf(table);

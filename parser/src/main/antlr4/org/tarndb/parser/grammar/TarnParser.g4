@@ -21,11 +21,8 @@ singleExpression
     ;
 
 statement
-    : query
-    | insert
-    | update
-    | delete
-    | merge
+    : dataStatement
+    | copy
     | createTable
     | createTableAs
     | dropTable

@@ -21,6 +21,7 @@ import org.tarndb.parser.grammar.TarnParser.AssignableContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentContext;
 import org.tarndb.parser.grammar.TarnParser.AssignmentListContext;
 import org.tarndb.parser.grammar.TarnParser.ConflictClauseContext;
+import org.tarndb.parser.grammar.TarnParser.ConflictTargetContext;
 import org.tarndb.parser.grammar.TarnParser.DeleteContext;
 import org.tarndb.parser.grammar.TarnParser.InsertContext;
 import org.tarndb.parser.grammar.TarnParser.MergeBranchContext;
@@ -61,8 +62,14 @@ final class DmlBuilder {
     }
 
     private ConflictClause conflict(ConflictClauseContext context) {
+        ConflictTargetContext target = context.conflictTarget();
         return new ConflictClause(
-                builders.names.list(context.identifierList()),
+                target == null
+                        ? List.of()
+                        : target.expressionList().expression().stream()
+                                .map(builders.expressions::expression)
+                                .toList(),
+                target == null ? null : builders.expressions.optional(target.expression()),
                 builders.names.optional(context.identifier()),
                 context.assignmentList() == null ? List.of() : assignments(context.assignmentList()),
                 builders.expressions.optional(context.expression()),

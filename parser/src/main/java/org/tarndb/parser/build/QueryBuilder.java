@@ -39,6 +39,7 @@ import org.tarndb.parser.grammar.TarnParser.GroupingSetContext;
 import org.tarndb.parser.grammar.TarnParser.LockClauseContext;
 import org.tarndb.parser.grammar.TarnParser.LockWaitContext;
 import org.tarndb.parser.grammar.TarnParser.OrderByContext;
+import org.tarndb.parser.grammar.TarnParser.OrderedQueryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryBodyContext;
 import org.tarndb.parser.grammar.TarnParser.QueryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryPrimaryContext;
@@ -63,21 +64,21 @@ final class QueryBuilder {
     }
 
     Query query(QueryContext context) {
-        return query(context, false);
+        return query(context.with(), context.orderedQuery(), false);
     }
 
     /** Builds the source of an INSERT. DEFAULT is allowed if the source is a single VALUES list. */
     Query insertSource(QueryContext context) {
-        return query(context, true);
+        return query(context.with(), context.orderedQuery(), true);
     }
 
     Query subquery(SubqueryContext context) {
         return query(context.query());
     }
 
-    private Query query(QueryContext context, boolean defaultAllowed) {
+    Query query(@Nullable WithContext with, OrderedQueryContext context, boolean defaultAllowed) {
         Query body = body(context.queryBody(), defaultAllowed);
-        boolean plain = context.with() == null
+        boolean plain = with == null
                 && context.orderBy() == null
                 && context.rowLimit() == null
                 && context.lockClause().isEmpty();
@@ -85,15 +86,15 @@ final class QueryBuilder {
             return body;
         }
         return new QueryExpression(
-                context.with() == null ? null : with(context.with()),
+                with == null ? null : with(with),
                 body,
                 orderBy(context.orderBy()),
                 context.rowLimit() == null ? null : limit(context.rowLimit()),
                 context.lockClause().stream().map(this::lock).toList(),
-                builders.source.position(context));
+                builders.source.position(with == null ? context : with));
     }
 
-    private With with(WithContext context) {
+    With with(WithContext context) {
         List<CommonTable> tables =
                 context.commonTable().stream().map(this::commonTable).toList();
         return new With(context.RECURSIVE() != null, tables, builders.source.position(context));

@@ -53,6 +53,7 @@ import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterIndexBuildContext;
 import org.tarndb.parser.grammar.TarnParser.DropBehaviorContext;
@@ -83,8 +84,19 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
-    public Statement visitQuery(TarnParser.QueryContext context) {
-        return builders.queries.query(context);
+    public Statement visitDataStatement(TarnParser.DataStatementContext context) {
+        if (context.orderedQuery() != null) {
+            return builders.queries.query(context.with(), context.orderedQuery(), false);
+        }
+        Statement body = context.getChild(context.getChildCount() - 1).accept(this);
+        return context.with() == null
+                ? body
+                : new WithStatement(builders.queries.with(context.with()), body, builders.source.position(context));
+    }
+
+    @Override
+    public Statement visitCopy(TarnParser.CopyContext context) {
+        return new CopyBuilder(builders).copy(context);
     }
 
     @Override

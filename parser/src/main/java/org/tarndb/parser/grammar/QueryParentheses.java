@@ -86,6 +86,7 @@ public final class QueryParentheses {
         }
         int before = type(open - 1);
         return switch (before) {
+            case TarnLexer.COPY -> open > 1;
             case TarnLexer.VALUES, TarnLexer.CHECK, TarnLexer.LEFT, TarnLexer.RIGHT, TarnLexer.CAST -> true;
             case TarnLexer.EXPLAIN, TarnLexer.EXISTS, TarnLexer.MATERIALIZED -> false;
             default -> Keywords.canBeIdentifier(before) && !isTargetOfInsert(open - 1);

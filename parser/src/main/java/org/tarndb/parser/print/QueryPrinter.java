@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
+import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.QueryVisitor;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.Select.NamedWindow;
@@ -47,9 +48,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     @Override
     public SqlBuffer visitQueryExpression(QueryExpression node) {
         if (node.with() != null) {
-            out.add(node.with().recursive() ? "WITH RECURSIVE " : "WITH ")
-                    .list(node.with().tables(), this::commonTable)
-                    .add(" ");
+            with(node.with());
         }
         operand(node.body(), UNION);
         out.orderBy(" ORDER BY ", node.orderBy());
@@ -272,5 +271,11 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
             out.table(join.right());
         }
         out.clause(" ON ", join.on()).addIf(!join.using().isEmpty(), " USING").names(join.using());
+    }
+
+    SqlBuffer with(With with) {
+        return out.add(with.recursive() ? "WITH RECURSIVE " : "WITH ")
+                .list(with.tables(), this::commonTable)
+                .add(" ");
     }
 }

@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableReference;
@@ -115,6 +116,10 @@ final class SqlBuffer {
 
     SqlBuffer query(Query query) {
         return query.accept(queries);
+    }
+
+    SqlBuffer with(With with) {
+        return queries.with(with);
     }
 
     SqlBuffer subquery(Query query) {

@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateSchema;
@@ -63,6 +64,7 @@ import org.tarndb.parser.ast.statement.StatementVisitor;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
 
 /** Printer for all statements other than queries. */
 final class StatementPrinter implements StatementVisitor<SqlBuffer> {
@@ -112,6 +114,37 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         out.add("DELETE FROM ").name(node.table());
         alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
         return returning(node.returning());
+    }
+
+    @Override
+    public SqlBuffer visitWithStatement(WithStatement node) {
+        return out.with(node.with()).statement(node.body());
+    }
+
+    @Override
+    public SqlBuffer visitCopy(Copy node) {
+        out.add("COPY ");
+        if (node.table() != null) {
+            out.name(node.table()).names(node.columns());
+        } else if (node.query() != null) {
+            out.subquery(node.query());
+        }
+        out.add(node.from() ? " FROM " : " TO ");
+        if (node.file() != null) {
+            out.string(node.file());
+        } else {
+            out.add(node.from() ? "STDIN" : "STDOUT");
+        }
+        return out.clause(" (", node.options(), this::copyOption)
+                .addIf(!node.options().isEmpty(), ")")
+                .clause(" WHERE ", node.where());
+    }
+
+    private void copyOption(Copy.CopyOption option) {
+        out.name(option.name()).names(option.columns());
+        if (option.value() != null) {
+            out.add(" ").string(option.value());
+        }
     }
 
     @Override
@@ -422,7 +455,10 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     private void conflict(ConflictClause clause) {
-        out.add(" ON CONFLICT").names(clause.columns());
+        out.add(" ON CONFLICT")
+                .clause(" (", clause.keys(), out::expression)
+                .addIf(!clause.keys().isEmpty(), ")")
+                .clause(" WHERE ", clause.predicate());
         if (clause.constraint() != null) {
             out.add(" ON CONSTRAINT ").name(clause.constraint());
         }
@@ -459,7 +495,8 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
             out.add("INSERT").names(insert.columns());
             overriding(insert.overriding());
-            out.add(" VALUES (").list(insert.values(), out::expression).add(")");
+            out.clause(" VALUES (", insert.values(), out::expression)
+                    .add(insert.values().isEmpty() ? " DEFAULT VALUES" : ")");
         } else {
             out.add(branch.action() instanceof MergeAction.MergeDelete ? "DELETE" : "DO NOTHING");
         }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.api;
 
+import java.io.Reader;
+import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -50,6 +52,12 @@ public interface Session extends AutoCloseable {
 
     /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);
+
+    /** Sets the stream that COPY FROM STDIN reads, or removes it. The stream is never closed. */
+    void setCopyInput(@Nullable Reader input);
+
+    /** Sets the stream that COPY TO STDOUT writes, or removes it. The stream is flushed but never closed. */
+    void setCopyOutput(@Nullable Writer output);
 
     /** Creates a token for canceling statements. It is also canceled when the session ends. Thread-safe. */
     Cancellation newCancellation();

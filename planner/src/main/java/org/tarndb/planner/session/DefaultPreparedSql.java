@@ -3,14 +3,11 @@ package org.tarndb.planner.session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.Delete;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.statement.Merge;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -33,17 +30,14 @@ final class DefaultPreparedSql implements PreparedSql {
         this.session = session;
         this.parsed = parsed;
         this.planned = planned;
-        this.kind = kindOf(parsed.statement(), planned);
+        this.kind = kindOf(planned);
     }
 
-    private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
+    private static StatementKind kindOf(PlannedStatement planned) {
         if (statement instanceof Query || !planned.plan().columns().isEmpty()) {
             return StatementKind.QUERY;
         }
-        boolean dml = statement instanceof Insert
-                || statement instanceof Update
-                || statement instanceof Delete
-                || statement instanceof Merge;
+        boolean dml = planned.plan() instanceof DmlPlan || planned.plan() instanceof ExportPlan;
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 

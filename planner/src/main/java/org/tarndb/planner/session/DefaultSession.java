@@ -1,7 +1,10 @@
 package org.tarndb.planner.session;
 
+import java.io.Reader;
+import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -18,6 +21,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -55,6 +59,8 @@ public final class DefaultSession implements Session {
 
     private IndexBuildListener buildListener = progress -> {};
     private Consumer<String> warnings = message -> {};
+    private @Nullable Reader copyInput;
+    private @Nullable Writer copyOutput;
 
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
@@ -164,9 +170,10 @@ public final class DefaultSession implements Session {
                 ? statement
                 : statement.forTypes(ParameterTyping.typesOf(statement.parameterTypes(), parameters), cancellation);
         StatementContext context = context(parameters, cancellation);
+        context.setCopyStreams(copyInput, copyOutput);
         Result result = null;
         try {
-            result = run(prepared, context);
+            result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
             if (result == null || result.rows() == null) {
                 context.close();
@@ -179,8 +186,18 @@ public final class DefaultSession implements Session {
                 : result;
     }
 
+    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
+    private static Result export(Result result, StatementPlan plan, StatementContext context) {
+        if (!(plan instanceof ExportPlan export)) {
+            return result;
+        }
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(export.export(rows, context));
+        }
+    }
+
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
-        StatementPlan plan = prepared.planned().plan();
+        StatementPlan plan = prepared.planned().executable();
         if (plan instanceof QueryPlan) {
             return query(prepared, context);
         }
@@ -275,7 +292,7 @@ public final class DefaultSession implements Session {
             planned = engine.plan(prepared.parsed(), view, context);
             prepared.setPlanned(planned);
         }
-        return planned.plan();
+        return planned.executable();
     }
 
     private StatementContext context(Parameters parameters, Cancellation cancellation) {
@@ -319,6 +336,16 @@ public final class DefaultSession implements Session {
     @Override
     public void setWarningListener(Consumer<String> listener) {
         warnings = listener;
+    }
+
+    @Override
+    public void setCopyInput(@Nullable Reader input) {
+        copyInput = input;
+    }
+
+    @Override
+    public void setCopyOutput(@Nullable Writer output) {
+        copyOutput = output;
     }
 
     IndexBuildListener buildListener() {

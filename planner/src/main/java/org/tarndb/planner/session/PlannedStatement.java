@@ -11,6 +11,7 @@ import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
@@ -43,6 +44,11 @@ record PlannedStatement(
                 new PlannedStatement(view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0));
         planned.collectAssumptions(plan.operators(), view);
         return planned;
+    }
+
+    /** Returns the plan that accesses the database, which for COPY TO is its query. */
+    StatementPlan executable() {
+        return plan instanceof ExportPlan export ? export.source() : plan;
     }
 
     private void collectAssumptions(@Nullable Plan node, ReadView view) {

@@ -5,11 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Insert.Overriding;
+import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
@@ -25,6 +26,7 @@ import org.tarndb.planner.calcite.PlanContext;
 import org.tarndb.planner.calcite.QueryCompilation;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.ExplainPlan;
+import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
@@ -83,6 +85,12 @@ final class StatementPlanner {
         }
         if (command != null) {
             return command;
+        }
+        if (statement instanceof Copy node) {
+            return CopyPlanner.plan(
+                    node,
+                    new NameResolver(view.catalog(), searchPath),
+                    query -> plan(query, searchPath, view, parameterTypes, execution));
         }
         if (statement instanceof CreateTableAs node) {
             return planCreateTableAs(node, searchPath, view, parameterTypes, execution);

@@ -133,6 +133,8 @@ public enum ErrorCode {
     FILE_FORMAT_UNKNOWN(1506, "58P01", false),
     LIMIT_EXCEEDED(1507, "54000", false),
     INTERRUPTED(1508, "57014", true),
+    UNDEFINED_FILE(1560, "58P01", false),
+    BAD_COPY_FILE_FORMAT(1561, "22P04", false),
     BACKUP_TARGET_NOT_EMPTY(1510, "42710", false),
     /** An application callback threw an exception, which is attached as the cause. */
     LISTENER_FAILED(1530, "38000", false),

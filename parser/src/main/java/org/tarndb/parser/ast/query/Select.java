@@ -33,6 +33,15 @@ public record Select(
         windows = List.copyOf(windows);
     }
 
+    /** Creates {@code SELECT values FROM from WHERE where}. */
+    public static Select of(
+            List<Expression> values, List<TableReference> from, @Nullable Expression where, Position position) {
+        List<SelectItem> items = values.stream()
+                .<SelectItem>map(value -> new SelectItem.SelectExpression(value, null, position))
+                .toList();
+        return new Select(false, List.of(), items, from, where, null, null, List.of(), null, position);
+    }
+
     /** Creates {@code SELECT * FROM table}. */
     public static Select allFrom(TableReference table) {
         List<SelectItem> all = List.of(new SelectItem.AllColumns(null, table.position()));

@@ -37,19 +37,20 @@ public record Insert(
     }
 
     /**
-     * {@code ON CONFLICT [(columns) | ON CONSTRAINT name] DO {NOTHING | UPDATE SET ... [WHERE ...]}}.
+     * {@code ON CONFLICT [(keys) [WHERE predicate] | ON CONSTRAINT name] DO {NOTHING | UPDATE SET ... [WHERE ...]}}.
      *
      * @param updates empty for DO NOTHING
      */
     public record ConflictClause(
-            List<Identifier> columns,
+            List<Expression> keys,
+            @Nullable Expression predicate,
             @Nullable Identifier constraint,
             List<Assignment> updates,
             @Nullable Expression where,
             Position position)
             implements Node {
         public ConflictClause {
-            columns = List.copyOf(columns);
+            keys = List.copyOf(keys);
             updates = List.copyOf(updates);
         }
     }

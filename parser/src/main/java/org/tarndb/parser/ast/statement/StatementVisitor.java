@@ -53,6 +53,10 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitMerge(Merge node);
 
+    R visitWithStatement(WithStatement node);
+
+    R visitCopy(Copy node);
+
     R visitPublishTables(PublishTables node);
 
     R visitQuery(Query node);

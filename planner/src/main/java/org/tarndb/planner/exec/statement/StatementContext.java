@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.statement;
 
+import java.io.Reader;
+import java.io.Writer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -18,7 +20,9 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
@@ -45,6 +49,9 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private @Nullable Profile profile;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
+    private @Nullable Reader copyInput;
+    private @Nullable Writer copyOutput;
+    private boolean copyInputTaken;
 
     /**
      * Creates the context of one execution.
@@ -156,6 +163,44 @@ public final class StatementContext implements EvaluationContext, VersionResolve
             resolved.put(point, view);
         }
         return view;
+    }
+
+    public FileSystem files() {
+        return env.files();
+    }
+
+    /** Reports a warning to the client. */
+    public void warn(String message) {
+        warnings.accept(message);
+    }
+
+    /** Sets the streams that COPY uses as STDIN and STDOUT. */
+    public void setCopyStreams(@Nullable Reader input, @Nullable Writer output) {
+        copyInput = input;
+        copyOutput = output;
+    }
+
+    /** Returns STDIN. Fails if the statement has been restarted, because the data cannot be read again. */
+    public Reader takeCopyInput() {
+        if (copyInputTaken) {
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE, "could not complete COPY due to a concurrent change")
+                    .withHint("Retry the transaction.");
+        }
+        copyInputTaken = true;
+        return requireStream(copyInput, "FROM STDIN");
+    }
+
+    public Writer copyOutput() {
+        return requireStream(copyOutput, "TO STDOUT");
+    }
+
+    private static <T> T requireStream(@Nullable T stream, String direction) {
+        if (stream == null) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "no stream is set for COPY " + direction)
+                    .withHint("Set one with connection.unwrap(CopyStreams.class).");
+        }
+        return stream;
     }
 
     /** Creates the context for a call to the snapshot provider. */

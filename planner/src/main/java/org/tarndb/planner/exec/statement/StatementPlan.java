@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
  * An executable statement. It is valid only for the {@link org.tarndb.storage.catalog.Catalog} instance used for
  * planning. Immutable and thread-safe.
  */
-public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, CommandPlan {
+public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, ExportPlan, CommandPlan {
     /** Returns the result columns, or an empty list if the statement returns no rows. */
     default List<ResultColumn> columns() {
         return List.of();

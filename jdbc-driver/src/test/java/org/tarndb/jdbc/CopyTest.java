@@ -1,0 +1,147 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CopyTest {
+    @TempDir
+    Path directory;
+
+    private Connection connection;
+    private Statement statement;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        Properties properties = new Properties();
+        properties.setProperty("allowed_locations", directory.toString());
+        connection = DriverManager.getConnection("jdbc:tarn:mem:", properties);
+        statement = connection.createStatement();
+        statement.execute("CREATE TABLE t (id INT PRIMARY KEY, s VARCHAR(12) DEFAULT 'none')");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+    }
+
+    private int load(String sql, String data) throws SQLException {
+        connection.unwrap(CopyStreams.class).setCopyInput(new StringReader(data));
+        return statement.executeUpdate(sql);
+    }
+
+    private String export(String sql) throws SQLException {
+        StringWriter out = new StringWriter();
+        statement.unwrap(CopyStreams.class).setCopyOutput(out);
+        statement.execute(sql);
+        return out.toString();
+    }
+
+    @Test
+    void distinguishesNullFromEmpty() throws SQLException {
+        assertEquals(3, load("COPY t FROM STDIN CSV HEADER", "id,s\r\n1,\r\n2,\"\"\r\n3,\"a,\"\"\nb\""));
+        assertEquals("1\t\\N\n2\t\n3\ta,\"\\nb\n", export("COPY t TO STDOUT"));
+        assertEquals("s\n\n\"\"\n\"a,\"\"\nb\"\n", export("COPY (SELECT s FROM t) TO STDOUT (FORMAT csv, HEADER)"));
+    }
+
+    @Test
+    void decodesEscapesUpToEndMarker() throws SQLException {
+        assertEquals(1, load("COPY t FROM stdin", "1\t\\303\\xa9\\101\\q\\\\N$\n\\.\nignored"));
+        assertEquals(1, load("COPY t (id) FROM stdin", "2"));
+        assertEquals("1,éAq\\N$\n2,none\n", export("COPY t TO STDOUT CSV"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "CSV",
+                "(DELIMITER ',', NULL 'nil', HEADER)",
+                "CSV QUOTE '#' DELIMITER ';'",
+                "CSV ESCAPE '\\'",
+                "(ENCODING 'WIN1252')"
+            })
+    void roundTripsThroughFile(String options) throws SQLException {
+        Random random = new Random(1);
+        String alphabet = "aN.é,;#\"\\\t\r\n ";
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, ?)")) {
+            for (int i = 0; i < 2000; i++) {
+                insert.setInt(1, i);
+                insert.setString(
+                        2,
+                        i % 10 == 9
+                                ? null
+                                : random.ints(i % 10, 0, alphabet.length())
+                                        .mapToObj(n -> alphabet.substring(n, n + 1))
+                                        .collect(Collectors.joining()));
+                insert.execute();
+            }
+        }
+        String before = export("COPY t TO STDOUT");
+        String target = " '" + directory.resolve("data") + "' " + options;
+        assertEquals(2000, statement.executeUpdate("COPY t TO" + target));
+        statement.execute("TRUNCATE TABLE t");
+        assertEquals(2000, statement.executeUpdate("COPY t FROM" + target));
+        assertEquals(before, export("COPY t TO STDOUT"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "2,abcdefghijklm|22001|line 3, column s",
+                "2|22P04|line 3",
+                "2,a,b|22P04|line 3",
+                "2,\"a|22P04|line 3",
+                "2,\"a\"b|22P04|line 3",
+                "1,a|23505|line 3",
+                ",a|23502|line 3"
+            })
+    void reportsBadRowAndLoadsNothing(String row, String state, String location) throws SQLException {
+        connection.setAutoCommit(false);
+        SQLException error =
+                assertThrows(SQLException.class, () -> load("COPY t FROM STDIN CSV", "1,\"a\nb\"\n" + row + "\n"));
+        assertEquals(state, error.getSQLState());
+        assertTrue(error.toString().contains(location), error::toString);
+        assertEquals("", export("COPY t TO STDOUT"));
+    }
+
+    @Test
+    void obeysExternalAccessPolicy() throws SQLException {
+        assertFails("42501", "COPY t TO '" + directory + "/../x'");
+        assertFails("42501", "COPY t FROM '" + directory + "/../x'");
+        assertFails("58P01", "COPY t FROM '" + directory + "/x'");
+        assertFails("55000", "COPY t FROM STDIN");
+        assertFails("0A000", "COPY t FROM PROGRAM 'ls'");
+        connection.setReadOnly(true);
+        assertFails("25006", "COPY t TO '" + directory + "/x'");
+        assertFails("25006", "COPY t FROM STDIN");
+        assertEquals("", export("COPY t TO STDOUT"));
+    }
+
+    private void assertFails(String state, String sql) {
+        assertEquals(
+                state,
+                assertThrows(SQLException.class, () -> statement.execute(sql)).getSQLState(),
+                sql);
+    }
+}

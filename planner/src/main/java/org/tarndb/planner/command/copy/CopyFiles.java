@@ -1,0 +1,115 @@
+package org.tarndb.planner.command.copy;
+
+import java.io.InputStreamReader;
+import java.io.OutputStreamWriter;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.channels.ByteChannel;
+import java.nio.channels.Channels;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** Character streams over the files that the session's external-access policy allows. */
+final class CopyFiles {
+    /** An unpaired surrogate. It marks invalid input, so that the error is raised for the row that contains it. */
+    private static final char MALFORMED = Character.MAX_LOW_SURROGATE;
+
+    private CopyFiles() {}
+
+    static Reader open(String name, Charset encoding, StatementContext context) {
+        Path path = context.externalAccess().fileToRead(name);
+        requireUsable(path, path, context.files());
+        FileHandle file = context.files().open(path, FileSystem.OpenMode.READ);
+        return new InputStreamReader(
+                Channels.newInputStream(new SequentialChannel(file)),
+                encoding.newDecoder()
+                        .onMalformedInput(CodingErrorAction.REPLACE)
+                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                        .replaceWith(String.valueOf(MALFORMED)));
+    }
+
+    /** Rejects a field that contains bytes that {@link #open} could not decode. */
+    static void requireDecoded(String field, Charset encoding) {
+        if (field.indexOf(MALFORMED) >= 0 && field.codePoints().anyMatch(c -> c == MALFORMED)) {
+            throw new TarnException(
+                            ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
+                            "invalid byte sequence for encoding \"" + encoding + "\"")
+                    .withHint("Specify the file's encoding with the ENCODING option.");
+        }
+    }
+
+    /** Creates a file, replacing any existing one. */
+    static Writer create(String name, Charset encoding, StatementContext context) {
+        Path path = context.externalAccess().fileToWrite(name);
+        FileSystem files = context.files();
+        requireUsable(path, Objects.requireNonNullElse(path.getParent(), path), files);
+        FileHandle file =
+                files.open(path, files.exists(path) ? FileSystem.OpenMode.READ_WRITE : FileSystem.OpenMode.CREATE);
+        try {
+            file.truncate(0);
+        } catch (TarnException e) {
+            file.close();
+            throw e;
+        }
+        return new OutputStreamWriter(Channels.newOutputStream(new SequentialChannel(file)), encoding.newEncoder());
+    }
+
+    private static void requireUsable(Path path, Path required, FileSystem files) {
+        if (!files.exists(required)) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_FILE, "could not open file \"" + path + "\": no such file or directory");
+        }
+        if (files.isDirectory(path)) {
+            throw new TarnException(ErrorCode.WRONG_OBJECT_TYPE, "\"" + path + "\" is a directory");
+        }
+    }
+
+    /** A channel for heap buffers. */
+    private static final class SequentialChannel implements ByteChannel {
+        private final FileHandle file;
+        private long position;
+        private boolean open = true;
+
+        SequentialChannel(FileHandle file) {
+            this.file = file;
+        }
+
+        @Override
+        public int read(ByteBuffer buffer) {
+            int count =
+                    file.read(position, buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());
+            return count <= 0 ? -1 : advance(buffer, count);
+        }
+
+        @Override
+        public int write(ByteBuffer buffer) {
+            file.write(position, buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());
+            return advance(buffer, buffer.remaining());
+        }
+
+        private int advance(ByteBuffer buffer, int count) {
+            buffer.position(buffer.position() + count);
+            position += count;
+            return count;
+        }
+
+        @Override
+        public boolean isOpen() {
+            return open;
+        }
+
+        @Override
+        public void close() {
+            open = false;
+            file.close();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package org.tarndb.planner.command.copy;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
+import java.time.ZoneId;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+
+/** The plan for COPY TO. A null {@code file} stands for STDOUT. */
+record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions options) implements ExportPlan {
+    @Override
+    public long export(Rows rows, StatementContext context) {
+        try (Writer opened = file == null ? null : CopyFiles.create(file, options.encoding, context)) {
+            return write(rows, new BufferedWriter(opened == null ? context.copyOutput() : opened), context);
+        } catch (CharacterCodingException e) {
+            throw new TarnException(
+                    ErrorCode.UNTRANSLATABLE_CHARACTER,
+                    "character has no equivalent in encoding \"" + options.encoding + "\"",
+                    e);
+        } catch (IOException e) {
+            throw new TarnException(ErrorCode.IO_ERROR, "could not write COPY data: " + e.getMessage(), e);
+        }
+    }
+
+    private long write(Rows rows, Writer out, StatementContext context) throws IOException {
+        if (options.header != CopyOptions.Header.NONE) {
+            out.append(line(options.columns.toArray(String[]::new), new BitSet()));
+        }
+        @Nullable String[] fields = new @Nullable String[options.columns.size()];
+        ZoneId zone = context.session().zone();
+        long count = 0;
+        for (; rows.next(); count++) {
+            context.cancellation().throwIfCancelled();
+            for (int i = 0; i < fields.length; i++) {
+                Object value = rows.get(i);
+                fields[i] = value == null
+                        ? null
+                        : rows.columns().get(i).type().format(value, zone);
+            }
+            out.append(line(fields, options.forceQuote));
+        }
+        out.flush();
+        return count;
+    }
+
+    private StringBuilder line(@Nullable String[] fields, BitSet forceQuote) {
+        StringBuilder line = new StringBuilder();
+        for (int i = 0; i < fields.length; i++) {
+            if (i > 0) {
+                line.append(options.delimiter);
+            }
+            String field = fields[i];
+            if (field == null) {
+                line.append(options.nullText);
+            } else if (!options.csv) {
+                appendEscaped(field, line);
+            } else if (forceQuote.get(i) || needsQuotes(field)) {
+                appendQuoted(field, line);
+            } else {
+                line.append(field);
+            }
+        }
+        return line.append('\n');
+    }
+
+    private void appendEscaped(String field, StringBuilder line) {
+        for (int i = 0; i < field.length(); i++) {
+            char c = field.charAt(i);
+            int control = c < ' ' ? TextRecordReader.CONTROLS.indexOf(c) : -1;
+            if (control >= 0 || c == '\\' || c == options.delimiter) {
+                line.append('\\');
+            }
+            line.append(control >= 0 ? TextRecordReader.LETTERS.charAt(control) : c);
+        }
+    }
+
+    private boolean needsQuotes(String field) {
+        return field.equals(options.nullText)
+                || (options.columns.size() == 1 && field.equals("\\."))
+                || field.indexOf(options.delimiter) >= 0
+                || field.indexOf(options.quote) >= 0
+                || field.indexOf('\n') >= 0
+                || field.indexOf('\r') >= 0;
+    }
+
+    private void appendQuoted(String field, StringBuilder line) {
+        line.append(options.quote);
+        for (int i = 0; i < field.length(); i++) {
+            char c = field.charAt(i);
+            if (c == options.quote || c == options.escape) {
+                line.append(options.escape);
+            }
+            line.append(c);
+        }
+        line.append(options.quote);
+    }
+}

@@ -1,0 +1,79 @@
+package org.tarndb.planner.command.copy;
+
+import java.io.IOException;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** A reader that splits COPY data into records of text fields. Not thread-safe. */
+abstract class RecordReader {
+    /** Bounds the memory that a missing quote or line break can consume. */
+    static final int MAX_FIELD_CHARS = 64 << 20;
+
+    final CopyOptions options;
+    private final @Nullable String[] fields;
+    private final boolean[] defaults;
+    private int count;
+
+    RecordReader(CopyOptions options) {
+        this.options = options;
+        this.fields = new @Nullable String[options.columns.size()];
+        this.defaults = new boolean[fields.length];
+    }
+
+    /** Passes the fields of the next record to {@link #add}, or returns false at the end of the data. */
+    abstract boolean read() throws IOException;
+
+    /** Returns the 1-based line on which the current record starts. */
+    abstract long line();
+
+    /** Skips or verifies the header, if there is one. */
+    final void readHeader() throws IOException {
+        if (options.header == CopyOptions.Header.NONE) {
+            return;
+        }
+        read();
+        if (options.header == CopyOptions.Header.MATCH
+                && (count != fields.length || !Arrays.asList(fields).equals(options.columns))) {
+            throw badFormat("header line does not match the column names")
+                    .withDetail("Expected " + String.join(", ", options.columns) + ".");
+        }
+    }
+
+    /** Advances to the next record, which must have one field per column. */
+    final boolean next() throws IOException {
+        count = 0;
+        if (!read()) {
+            return false;
+        }
+        if (count < fields.length) {
+            throw badFormat("missing data for column \"" + options.columns.get(count) + "\"");
+        }
+        // An empty line has one field, even if there are no columns.
+        if (count > Math.max(1, fields.length)) {
+            throw badFormat("extra data after last expected column");
+        }
+        return true;
+    }
+
+    final void add(@Nullable String value, boolean isDefault) {
+        if (count < fields.length) {
+            fields[count] = value;
+            defaults[count] = isDefault;
+        }
+        count++;
+    }
+
+    final @Nullable String field(int index) {
+        return fields[index];
+    }
+
+    final boolean isDefault(int index) {
+        return defaults[index];
+    }
+
+    static TarnException badFormat(String message) {
+        return new TarnException(ErrorCode.BAD_COPY_FILE_FORMAT, message);
+    }
+}
