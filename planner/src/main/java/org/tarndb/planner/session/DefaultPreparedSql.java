@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
@@ -30,10 +31,10 @@ final class DefaultPreparedSql implements PreparedSql {
         this.session = session;
         this.parsed = parsed;
         this.planned = planned;
-        this.kind = kindOf(planned);
+        this.kind = kindOf(parsed.statement(), planned);
     }
 
-    private static StatementKind kindOf(PlannedStatement planned) {
+    private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
         if (statement instanceof Query || !planned.plan().columns().isEmpty()) {
             return StatementKind.QUERY;
         }

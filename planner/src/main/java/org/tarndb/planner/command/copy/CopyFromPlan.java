@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.copy;
 
-import org.tarndb.planner.exec.Explainer;
 import java.io.IOException;
 import java.io.Reader;
 import java.time.ZoneId;
@@ -8,6 +7,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.DefaultBinder;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableDefaults;
 import org.tarndb.planner.exec.statement.DmlPlan;

@@ -13,8 +13,6 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Casts;
-import org.tarndb.storage.type.SqlType;
 
 /** The plan for COPY TO. A null {@code file} stands for STDOUT. */
 record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions options) implements ExportPlan {
@@ -43,9 +41,7 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
             context.cancellation().throwIfCancelled();
             for (int i = 0; i < fields.length; i++) {
                 Object value = rows.get(i);
-                fields[i] = value == null
-                        ? null
-                        : rows.columns().get(i).type().format(value, zone);
+                fields[i] = value == null ? null : rows.columns().get(i).type().format(value, zone);
             }
             out.append(line(fields, options.forceQuote));
         }

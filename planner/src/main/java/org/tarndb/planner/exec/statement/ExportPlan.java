@@ -1,9 +1,9 @@
 package org.tarndb.planner.exec.statement;
 
-import org.tarndb.planner.exec.Explainer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
