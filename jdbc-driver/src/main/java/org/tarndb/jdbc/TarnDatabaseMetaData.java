@@ -27,7 +27,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     private static final String SYSTEM_FUNCTIONS = "DATABASE,IFNULL,USER";
     private static final String TIME_DATE_FUNCTIONS =
             "CURDATE,CURRENT_DATE,CURRENT_TIME,CURRENT_TIMESTAMP,CURTIME,DAYOFMONTH,HOUR,MINUTE,MONTH,NOW,QUARTER,"
-                    + "SECOND,WEEK,YEAR";
+                    + "SECOND,TIMESTAMPADD,TIMESTAMPDIFF,WEEK,YEAR";
 
     private final TarnConnection connection;
 

@@ -1,0 +1,45 @@
+package org.tarndb.planner.function;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.tarndb.planner.function.Declarations.Declaration;
+
+/** Generates the function reference from the registry. Run it with {@code -Drecord=true} to update the page. */
+class FunctionReferenceTest {
+    private static final Path PAGE = Path.of("../docs/reference/functions.md");
+    private static final String MARKER = "<!-- The rest of this page is generated from the function registry. -->\n";
+    private static final int WIDTH = 120;
+
+    @Test
+    void referenceIsCurrent() throws IOException {
+        String page = Files.readString(PAGE);
+        StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(MARKER))).append(MARKER);
+        for (FunctionLibrary library : FunctionRegistry.LIBRARIES) {
+            expected.append("\n## ").append(library.title()).append("\n\n");
+            Declarations.of(library).forEach(declaration -> expected.append(entry(declaration)));
+        }
+        if (Boolean.getBoolean("record")) { Files.writeString(PAGE, expected); }
+        assertTrue(Files.readString(PAGE).contentEquals(expected), "functions.md is outdated; run this test with -Drecord=true");
+    }
+
+    private static String entry(Declaration declaration) {
+        String signatures = Stream.of(declaration.signature.split(";", -1)).map(signature -> "`" + signature.strip() + "`").collect(Collectors.joining(", "));
+        String volatility = switch (declaration.volatility) {
+            case IMMUTABLE -> "";
+            case STABLE -> " *Stable.*";
+            case VOLATILE -> " *Volatile.*";
+        };
+        return wrap("- " + signatures + ": " + declaration.description + volatility);
+    }
+
+    private static String wrap(String line) {
+        int end = line.lastIndexOf(' ', WIDTH);
+        return line.length() <= WIDTH ? line + "\n" : line.substring(0, end) + "\n" + wrap(" " + line.substring(end));
+    }
+}
