@@ -30,7 +30,7 @@ final class CoreOperators implements FunctionLibrary {
 
     private static void arithmetic(Declarations d, Intrinsic operator, String description) {
         String signatures = "OP(T, T) -> T for smallint, integer, bigint, numeric, real, float8;"
-                + " OP(bigint, integer) -> bigint; OP(real, float8) -> float8; OP(float8, real) -> float8";
+                + " OP(real, float8) -> float8; OP(float8, real) -> float8";
         d.intrinsic(signatures.replace("OP", operator.sqlName()), description, operator);
     }
 }

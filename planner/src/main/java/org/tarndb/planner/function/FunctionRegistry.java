@@ -57,6 +57,9 @@ public final class FunctionRegistry {
                 }
                 overloads.add(overload);
             }
+            if (index.library instanceof CoreOperators && !overloads.isEmpty() && resolver.hasTwoNumbers()) {
+                break;
+            }
         }
         FunctionDefinition chosen = resolver.choose(overloads);
         if (chosen == null) {
@@ -100,7 +103,13 @@ public final class FunctionRegistry {
 
     /** Returns whether a name has an overload of the specified kind. */
     public static boolean hasKind(String name, FunctionDefinition.Kind kind) {
-        return overloads(name).stream().anyMatch(overload -> overload.kind() == kind);
+        // One library declares all the kinds of a name, so the later ones need not be loaded.
+        return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
+                .map(index -> index.find(name))
+                .filter(overloads -> !overloads.isEmpty())
+                .limit(1)
+                .flatMap(List::stream)
+                .anyMatch(overload -> overload.kind() == kind);
     }
 
     private static List<FunctionDefinition> overloads(String name) {

@@ -4,6 +4,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
@@ -39,6 +40,12 @@ final class OverloadResolver {
             }
         }
         return true;
+    }
+
+    boolean hasTwoNumbers() {
+        return types.size() == 2
+                && types.get(0).kind().isNumeric()
+                && types.get(1).kind().isNumeric();
     }
 
     /** Returns the best overload, or null if none accepts the arguments. Throws if the choice is ambiguous. */
@@ -250,6 +257,10 @@ final class OverloadResolver {
     }
 
     TarnException undefined() {
+        if (name.equals("greatest") || name.equals("least")) {
+            // These are constructs in PostgreSQL, so they report a mismatch in the same way as CASE.
+            Coercions.commonType(name.toUpperCase(Locale.ROOT), types);
+        }
         return error(ErrorCode.UNDEFINED_FUNCTION, "does not exist")
                 .withHint("You might need to add explicit type casts.");
     }
