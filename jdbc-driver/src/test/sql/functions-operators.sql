@@ -124,3 +124,9 @@ SELECT 123456789012345678901234::numeric / 3, 123456789012345678901234::numeric 
 SELECT 2.000000000000000000001::numeric / 3, 2.000000000000000000001::numeric / 0.007,
     2.000000000000000000001::numeric / 12345.6, 2.000000000000000000001::numeric / 1;
 --> 0.666666666666666666667|285.714285714285714285857|0.000162001036806635562|2.000000000000000000001
+
+-- Mixed operand types
+SELECT pg_typeof(1 * 1::int2), pg_typeof(1::int8 / 1::int2), pg_typeof(1::int2 % 1), pg_typeof(1::int2 & 1::int8);
+--> integer|bigint|integer|bigint
+SELECT pg_typeof(nullif(1, 2::int8)), nullif(DATE '2024-01-31', TIMESTAMP '2024-01-31 01:00'), nullif('1', 2);
+--> integer|2024-01-31|1

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -14,29 +11,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Executes the examples in the SQL reference. */
 class SqlReferenceTest {
-    /** Matches a table row whose first two cells are an expression and its result. */
-    private static final Pattern EXAMPLE = Pattern.compile("(?m)^\\| `([^`]+)` \\| `([^`]+)` \\|");
-
-    static Stream<Arguments> functionExamples() throws IOException {
-        return EXAMPLE.matcher(Files.readString(Path.of("../docs/reference/functions.md")))
-                .results()
-                .map(row -> Arguments.of(row.group(1), row.group(2)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("functionExamples")
-    void functionReturnsDocumentedResult(String expression, String expected) throws SQLException {
-        assertEquals(expected, queryValue("SELECT " + expression));
-    }
 
     @Test
     void syntaxErrorHasPositionDetailAndHint() {

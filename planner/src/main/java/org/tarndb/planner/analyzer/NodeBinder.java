@@ -50,6 +50,7 @@ import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -202,7 +203,18 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
         }
         List<Expr> bound = binder.bindOperands(arguments);
-        return context.call(context.resolve(function, bound, names), bound);
+        Expr call = context.call(context.resolve(function, bound, names), bound);
+        return function.equals("nullif") ? narrowNullIf(call, bound.get(0).type()) : call;
+    }
+
+    /** Restores the type of the first argument if PostgreSQL would have compared it without a conversion. */
+    private static Expr narrowNullIf(Expr call, SqlType first) {
+        TypeKind common = call.type().kind();
+        boolean comparable =
+                common.isInteger() || common.isDateTime() || first.kind().isApproximate();
+        return comparable && first.kind() != common && first.kind() != TypeKind.UNKNOWN
+                ? new CastExpr(call, first)
+                : call;
     }
 
     private Expr coalesce(FunctionCall node) {
