@@ -165,8 +165,9 @@ final class EscapeTranslator {
             return "POSITION(" + arguments.get(0) + " IN " + arguments.get(1) + ")";
         }
         if ((name.equals("TIMESTAMPADD") || name.equals("TIMESTAMPDIFF")) && arguments.size() == 3) {
-return call.replaceFirst("(?i)\\(\\s*(?:SQL_TSI_)?(\\w+)", "('$1'"); }
-if (DATE_FIELDS.contains(name) && arguments.size() == 1) {
+            return call.replaceFirst("(?i)\\(\\s*(?:SQL_TSI_)?(\\w+)", "('$1'");
+        }
+        if (DATE_FIELDS.contains(name) && arguments.size() == 1) {
             return "EXTRACT(" + name + " FROM " + arguments.get(0) + ")";
         }
         if (name.equals("DAYOFMONTH") && arguments.size() == 1) {

@@ -1,12 +1,12 @@
 package org.tarndb.planner.function;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.function.Declarations.Declaration;
 
@@ -24,12 +24,18 @@ class FunctionReferenceTest {
             expected.append("\n## ").append(library.title()).append("\n\n");
             Declarations.of(library).forEach(declaration -> expected.append(entry(declaration)));
         }
-        if (Boolean.getBoolean("record")) { Files.writeString(PAGE, expected); }
-        assertTrue(Files.readString(PAGE).contentEquals(expected), "functions.md is outdated; run this test with -Drecord=true");
+        if (Boolean.getBoolean("record")) {
+            Files.writeString(PAGE, expected);
+        }
+        assertTrue(
+                Files.readString(PAGE).contentEquals(expected),
+                "functions.md is outdated; run this test with -Drecord=true");
     }
 
     private static String entry(Declaration declaration) {
-        String signatures = Stream.of(declaration.signature.split(";", -1)).map(signature -> "`" + signature.strip() + "`").collect(Collectors.joining(", "));
+        String signatures = Stream.of(declaration.signature.split(";", -1))
+                .map(signature -> "`" + signature.strip() + "`")
+                .collect(Collectors.joining(", "));
         String volatility = switch (declaration.volatility) {
             case IMMUTABLE -> "";
             case STABLE -> " *Stable.*";
