@@ -60,6 +60,9 @@
     <aws-sdk.version>2.57.8</aws-sdk.version>
     <derby.version>10.16.1.1</derby.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <quartz.version>2.5.2</quartz.version>
+    <spring-batch.version>5.2.3</spring-batch.version>
+    <spring-session.version>3.5.7</spring-session.version>
     <errorprone.version>2.42.0</errorprone.version>
     <h2.version>2.5.252</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>

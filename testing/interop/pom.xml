@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-interop</artifactId>
   <name>Tarn interoperability tests</name>
-  <description>Reads published tables with other Iceberg and Parquet implementations</description>
+  <description>Reads published tables with other Iceberg and Parquet implementations, and loads real schemas</description>
   <properties>
     <module.name>org.tarndb.interop</module.name>
     <maven.install.skip>true</maven.install.skip>
@@ -77,6 +77,43 @@
       <artifactId>duckdb_jdbc</artifactId>
       <version>${duckdb.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- Only the SQL scripts in these jars are used. -->
+    <dependency>
+      <groupId>org.quartz-scheduler</groupId>
+      <artifactId>quartz</artifactId>
+      <version>${quartz.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.batch</groupId>
+      <artifactId>spring-batch-core</artifactId>
+      <version>${spring-batch.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.session</groupId>
+      <artifactId>spring-session-jdbc</artifactId>
+      <version>${spring-session.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -2,11 +2,33 @@
 parser grammar Ddl;
 
 createTable
-    : CREATE TABLE ifNotExists? qualifiedName LPAREN tableElement (COMMA tableElement)* RPAREN (WITH optionList)?
+    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName LPAREN tableElement (COMMA tableElement)* RPAREN
+        (WITH optionList | WITHOUT OIDS)? onCommit?
     ;
 
 createTableAs
-    : CREATE TABLE ifNotExists? qualifiedName identifierList? AS query (WITH NO? DATA)?
+    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName identifierList? onCommit? AS query
+        (WITH NO? DATA)?
+    ;
+
+temporary
+    : (LOCAL | GLOBAL)? (TEMPORARY | TEMP)
+    ;
+
+onCommit
+    : ON COMMIT (PRESERVE ROWS | DELETE ROWS | DROP)
+    ;
+
+createView
+    : CREATE (OR REPLACE)? temporary? VIEW qualifiedName identifierList? AS query
+    ;
+
+createSequence
+    : CREATE (temporary | UNLOGGED)? SEQUENCE ifNotExists? qualifiedName sequenceOption*
+    ;
+
+alterSequence
+    : ALTER SEQUENCE ifExists? qualifiedName sequenceOption+
     ;
 
 tableElement
@@ -21,20 +43,31 @@ columnDefinition
 // DEFAULT takes a value rather than an expression, so that a following NOT NULL is not parsed as the start of NOT
 // BETWEEN. A predicate used as a default needs parentheses.
 columnOption
-    : DEFAULT value                                              # defaultOption
-    | GENERATED (ALWAYS | BY DEFAULT) AS IDENTITY identityOptions?  # identityOption
-    | GENERATED ALWAYS AS LPAREN expression RPAREN               # generatedOption
-    | NOT? NULL_                                                 # nullOption
-    | (CONSTRAINT identifier)? columnConstraint                  # constraintOption
+    : (CONSTRAINT identifier)? DEFAULT value                                   # defaultOption
+    | identity                                                                 # identityOption
+    | GENERATED ALWAYS AS LPAREN expression RPAREN (STORED | VIRTUAL)?         # generatedOption
+    | (CONSTRAINT identifier)? NOT? NULL_                                      # nullOption
+    | (CONSTRAINT identifier)? columnConstraint                                # constraintOption
+    | collation                                                                # collationOption
     ;
 
-identityOptions
-    : LPAREN sequenceOption+ RPAREN
+identity
+    : GENERATED (ALWAYS | BY DEFAULT) AS IDENTITY (LPAREN sequenceOption+ RPAREN)?
+    ;
+
+identityChange
+    : SET GENERATED (ALWAYS | BY DEFAULT)
+    | SET? sequenceOption
     ;
 
 sequenceOption
-    : START WITH signedInteger
-    | INCREMENT BY? signedInteger
+    : AS typeName
+    | (START WITH? | INCREMENT BY? | MINVALUE | MAXVALUE | CACHE) signedInteger
+    | RESTART (WITH? signedInteger)?
+    | NO (MINVALUE | MAXVALUE | CYCLE)
+    | CYCLE
+    | OWNED BY qualifiedName
+    | SEQUENCE identifier qualifiedName // SEQUENCE NAME; "name" is too common to be a keyword.
     ;
 
 signedInteger
@@ -42,8 +75,8 @@ signedInteger
     ;
 
 columnConstraint
-    : PRIMARY KEY
-    | UNIQUE nullsDistinct?
+    : PRIMARY KEY deferrability?
+    | UNIQUE nullsDistinct? deferrability?
     | CHECK LPAREN expression RPAREN
     | references
     ;
@@ -53,8 +86,8 @@ tableConstraint
     ;
 
 constraintBody
-    : PRIMARY KEY identifierList
-    | UNIQUE nullsDistinct? identifierList
+    : PRIMARY KEY identifierList deferrability?
+    | UNIQUE nullsDistinct? identifierList deferrability?
     | CHECK LPAREN expression RPAREN
     | FOREIGN KEY identifierList references
     ;
@@ -97,8 +130,20 @@ referentialAction
     | SET DEFAULT
     ;
 
-dropTable
-    : DROP TABLE ifExists? qualifiedName (COMMA qualifiedName)* dropBehavior?
+drop
+    : DROP (objectType | INDEX CONCURRENTLY) ifExists? qualifiedName (COMMA qualifiedName)* dropBehavior?
+    ;
+
+rename
+    : ALTER (objectType ifExists? | TABLE ifExists? ONLY) qualifiedName (RENAME TO | SET SCHEMA) identifier
+    ;
+
+comment
+    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON) qualifiedName IS (STRING | NULL_)
+    ;
+
+objectType
+    : SCHEMA | TABLE | VIEW | SEQUENCE | TYPE | INDEX
     ;
 
 dropBehavior
@@ -114,7 +159,7 @@ ifNotExists
     ;
 
 alterTable
-    : ALTER TABLE ifExists? qualifiedName alterTableAction
+    : ALTER (TABLE | VIEW) ifExists? ONLY? qualifiedName alterTableAction (COMMA alterTableAction)*
     ;
 
 alterTableAction
@@ -122,23 +167,32 @@ alterTableAction
     | ADD tableConstraint onlineClause?                           # addConstraint
     | DROP COLUMN? ifExists? identifier dropBehavior?             # dropColumn
     | DROP CONSTRAINT ifExists? identifier dropBehavior?          # dropConstraint
-    | ALTER COLUMN? identifier SET DEFAULT value                  # setDefault
+    | ALTER COLUMN? identifier SET DEFAULT expression             # setDefault
     | ALTER COLUMN? identifier DROP DEFAULT                       # dropDefault
     | ALTER COLUMN? identifier SET NOT NULL_                      # setNotNull
     | ALTER COLUMN? identifier DROP NOT NULL_                     # dropNotNull
-    | ALTER COLUMN? identifier (SET DATA)? TYPE typeName          # setDataType
+    | ALTER COLUMN? identifier (SET DATA)? TYPE typeName
+        collation? (USING expression)?                            # setDataType
+    | ALTER COLUMN? identifier ADD identity                       # addIdentity
+    | ALTER COLUMN? identifier identityChange+                    # alterIdentity
+    | ALTER COLUMN? identifier DROP (IDENTITY | EXPRESSION) ifExists? # dropGeneration
+    | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
     | SET optionList                                              # setOptions
-    | RENAME TO identifier                                        # renameTable
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
     ;
 
 createIndex
-    : CREATE UNIQUE? INDEX ifNotExists? name=qualifiedName ON table=qualifiedName LPAREN sortItem (COMMA sortItem)* RPAREN
+    : CREATE UNIQUE? INDEX CONCURRENTLY? (ifNotExists? name=qualifiedName)? ON ONLY? table=qualifiedName
+        (USING method=identifier)? LPAREN indexKey (COMMA indexKey)* RPAREN
         (INCLUDE identifierList)?
         nullsDistinct?
-        (WHERE where=expression)?
-        ((ONLINE NOWAIT?)? (WITH optionList)? | WITH optionList ONLINE NOWAIT?)
+        (WITH optionList WHERE where=expression (ONLINE NOWAIT?)?
+        | (WHERE where=expression)? ((ONLINE NOWAIT?)? (WITH optionList)? | WITH optionList ONLINE NOWAIT?))
+    ;
+
+indexKey
+    : expression ((IDENTIFIER DOT)? operatorClass=IDENTIFIER)? (ASC | DESC)? (NULLS (FIRST | LAST))?
     ;
 
 // Requests a build that does not block writes.
@@ -154,10 +208,6 @@ option
     : identifier EQUAL (value | DEFAULT)
     ;
 
-dropIndex
-    : DROP INDEX ifExists? qualifiedName dropBehavior?
-    ;
-
 alterIndexBuild
     : ALTER INDEX qualifiedName (PAUSE | RESUME | CANCEL) BUILD
     ;
@@ -166,22 +216,23 @@ alterIndexOptions
     : ALTER INDEX qualifiedName SET optionList
     ;
 
-renameIndex
-    : ALTER INDEX ifExists? qualifiedName RENAME TO identifier
-    ;
-
 reindex
-    : REINDEX (INDEX | TABLE) qualifiedName onlineClause?
+    : REINDEX (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
     ;
 
 createSchema
     : CREATE SCHEMA ifNotExists? identifier
     ;
 
-dropSchema
-    : DROP SCHEMA ifExists? identifier dropBehavior?
+truncate
+    : TRUNCATE TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
     ;
 
-truncate
-    : TRUNCATE TABLE? qualifiedName (COMMA qualifiedName)*
+analyze
+    : ((ANALYZE | ANALYSE) VERBOSE? | VACUUM FULL? FREEZE? VERBOSE? (ANALYZE | ANALYSE)?)
+        (LPAREN explainOption (COMMA explainOption)* RPAREN)? (analyzeTarget (COMMA analyzeTarget)*)?
+    ;
+
+analyzeTarget
+    : qualifiedName identifierList?
     ;

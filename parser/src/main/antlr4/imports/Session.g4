@@ -53,11 +53,22 @@ setSchema
     ;
 
 setTimeZone
-    : SET TIME ZONE (LOCAL | value)
+    : SET scope=(SESSION | LOCAL)? TIME ZONE assignable
     ;
 
 setVariable
-    : SET qualifiedName (EQUAL | TO) assignable
+    : SET (SESSION | LOCAL)? qualifiedName (EQUAL | TO) (ON | assignable (COMMA assignable)*)
+    ;
+
+resetVariable
+    : RESET variableName
+    ;
+
+variableName
+    : ALL
+    | TIME ZONE
+    | TRANSACTION ISOLATION LEVEL
+    | qualifiedName
     ;
 
 setDatabase
@@ -65,7 +76,7 @@ setDatabase
     ;
 
 showVariable
-    : SHOW (ALL | qualifiedName)
+    : SHOW variableName
     ;
 
 explain

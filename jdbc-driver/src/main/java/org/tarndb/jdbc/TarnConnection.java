@@ -267,8 +267,8 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
     @Override
     public int getTransactionIsolation() throws SQLException {
         return callLocked(() -> switch (Objects.requireNonNull(session.setting(ISOLATION_SETTING))) {
-            case "SERIALIZABLE" -> TRANSACTION_SERIALIZABLE;
-            case "REPEATABLE READ" -> TRANSACTION_REPEATABLE_READ;
+            case "serializable" -> TRANSACTION_SERIALIZABLE;
+            case "repeatable read" -> TRANSACTION_REPEATABLE_READ;
             default -> TRANSACTION_READ_COMMITTED;
         });
     }
@@ -299,7 +299,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
     // Schema and catalog
 
     @Override
-    public String getSchema() throws SQLException {
+    public @Nullable String getSchema() throws SQLException {
         return callLocked(session::schema);
     }
 

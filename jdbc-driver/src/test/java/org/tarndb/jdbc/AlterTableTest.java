@@ -110,11 +110,9 @@ class AlterTableTest {
         assertEquals(List.of("1,100,new", "2,200,new", "3,300,new"), rows("SELECT * FROM t ORDER BY a"));
         assertEquals(List.of("2"), rows("SELECT a FROM t WHERE c = 200"));
         assertState("42703", () -> run(db, "ALTER TABLE t DROP nothing"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE t DROP c"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE t DROP a RESTRICT"));
-        execute("ALTER TABLE t DROP c CASCADE", "ALTER TABLE t DROP a CASCADE", "INSERT INTO t VALUES ('z'), ('z')");
+        execute("ALTER TABLE t DROP c", "ALTER TABLE t DROP a", "INSERT INTO t VALUES ('z'), ('z')");
         assertState("42704", () -> run(db, "DROP INDEX i"));
-        assertState("42611", () -> run(db, "ALTER TABLE t DROP b"));
+        assertState("0A000", () -> run(db, "ALTER TABLE t DROP b"));
         assertEquals(List.of("new", "new", "new", "z", "z"), rows("SELECT * FROM t ORDER BY b"));
         assertConsistent();
     }
@@ -127,7 +125,7 @@ class AlterTableTest {
         execute("UPDATE t SET b = 1", "ALTER TABLE t ALTER b SET NOT NULL");
         assertState("23502", () -> run(db, "UPDATE t SET b = NULL"));
         execute("ALTER TABLE t ALTER b DROP NOT NULL", "UPDATE t SET b = NULL");
-        assertState("42611", () -> run(db, "ALTER TABLE t ALTER a DROP NOT NULL"));
+        assertState("42P16", () -> run(db, "ALTER TABLE t ALTER a DROP NOT NULL"));
     }
 
     @Test
@@ -182,9 +180,8 @@ class AlterTableTest {
         assertState("23514", () -> run(db, "INSERT INTO v VALUES (2, 6, 5, 1)"));
         assertState("23514", () -> run(db, "INSERT INTO v VALUES (2, 1, 5, 9)"));
         assertState("23514", () -> run(db, "ALTER TABLE v ADD e INT DEFAULT 1 CHECK (e > 1)"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE v DROP \"order\""));
-        assertState("2BP01", () -> run(db, "ALTER TABLE v ALTER c TYPE BIGINT"));
-        execute("ALTER TABLE v DROP \"order\" CASCADE", "INSERT INTO v VALUES (2, -1, 1)");
+        execute("ALTER TABLE v ALTER c TYPE BIGINT");
+        execute("ALTER TABLE v DROP \"order\"", "INSERT INTO v VALUES (2, -1, 1)");
         assertEquals(List.of("1,20,1", "2,-1,1"), rows("SELECT * FROM v ORDER BY a"));
     }
 
@@ -201,11 +198,10 @@ class AlterTableTest {
         assertState("23503", () -> run(db, "INSERT INTO t VALUES (7, 1, 1)"));
         assertState("23503", () -> run(db, "INSERT INTO t VALUES (1, 1, 7)"));
         assertState("23503", () -> run(db, "DELETE FROM p WHERE id = 2"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE p ALTER id TYPE BIGINT"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE t ALTER b TYPE BIGINT"));
-        assertState("2BP01", () -> run(db, "ALTER TABLE t DROP b"));
+        execute("ALTER TABLE p ALTER id TYPE BIGINT");
+        execute("ALTER TABLE t ALTER b TYPE BIGINT");
         assertState("2BP01", () -> run(db, "ALTER TABLE p DROP CONSTRAINT p_pkey"));
-        execute("ALTER TABLE t DROP b CASCADE", "DELETE FROM p WHERE id = 1");
+        execute("ALTER TABLE t DROP b", "DELETE FROM p WHERE id = 1");
         execute("ALTER TABLE p DROP CONSTRAINT p_pkey CASCADE", "DELETE FROM p");
         assertEquals(List.of("3,2"), rows("SELECT * FROM t"));
         assertConsistent();
@@ -222,7 +218,7 @@ class AlterTableTest {
         assertState("23502", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (a, b)"));
         execute("DELETE FROM t WHERE a IS NULL", "ALTER TABLE t ADD CONSTRAINT k PRIMARY KEY (a, b)");
         assertState("23505", () -> run(db, "INSERT INTO t VALUES (1, 10, 5)"));
-        assertState("42611", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (b)"));
+        assertState("42P16", () -> run(db, "ALTER TABLE t ADD PRIMARY KEY (b)"));
         assertConsistent();
         execute(
                 "ALTER TABLE t DROP CONSTRAINT k",

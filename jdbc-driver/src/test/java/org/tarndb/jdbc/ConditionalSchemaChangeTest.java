@@ -66,8 +66,8 @@ class ConditionalSchemaChangeTest {
             value = {
                 "CREATE TABLE IF NOT EXISTS u (id INT) | 42P07",
                 "CREATE TABLE IF NOT EXISTS u AS SELECT * FROM t | 42P07",
-                "CREATE INDEX IF NOT EXISTS i ON t (v) | 42710",
-                "CREATE SCHEMA IF NOT EXISTS n | 42710",
+                "CREATE INDEX IF NOT EXISTS i ON t (v) | 42P07",
+                "CREATE SCHEMA IF NOT EXISTS n | 42P06",
                 "ALTER TABLE t ADD COLUMN IF NOT EXISTS w INT | 42701",
                 "DROP TABLE IF EXISTS child | 42P01",
                 "DROP INDEX IF EXISTS by_v | 42704",
@@ -96,8 +96,8 @@ class ConditionalSchemaChangeTest {
             delimiter = '|',
             value = {
                 "CREATE TABLE u (id INT) | 42P07",
-                "CREATE INDEX i ON t (v) | 42710",
-                "CREATE SCHEMA n | 42710",
+                "CREATE INDEX i ON t (v) | 42P07",
+                "CREATE SCHEMA n | 42P06",
                 "DROP INDEX by_v | 42704",
                 "ALTER TABLE t DROP CONSTRAINT unique_v | 42704"
             })

@@ -106,7 +106,9 @@ class DatabaseMetaDataTest {
     void listsSchemasAndCatalogs() throws Exception {
         assertEquals(List.of("information_schema", "public", "s"), column(metadata.getSchemas(), 1));
         assertEquals(List.of(connection.getCatalog()), column(metadata.getCatalogs(), 1));
-        assertEquals(List.of("TABLE", "VIEW"), column(metadata.getTableTypes(), 1));
+        assertEquals(
+                List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW"),
+                column(metadata.getTableTypes(), 1));
     }
 
     @Test

@@ -156,12 +156,11 @@ class ForeignKeyTest {
                 "CREATE INDEX by_p ON c (p, id)",
                 "ALTER TABLE c ADD CONSTRAINT c_p FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE",
                 "ALTER TABLE c ADD CONSTRAINT c_u FOREIGN KEY (u) REFERENCES p (u)");
-        assertMessage("55000", "DROP INDEX by_p", "by_p", "c_p");
-        assertMessage("55000", "DROP INDEX c_u", "c_u");
+        assertMessage("2BP01", "DROP INDEX c_u", "c_u");
         assertMessage("2BP01", "ALTER TABLE p DROP CONSTRAINT p_u", "p_u", "c_u");
         assertMessage("2BP01", "DROP TABLE p", "c_p");
-        assertMessage("2BP01", "TRUNCATE TABLE p", "c_p");
-        assertMessage("42710", "ALTER TABLE p ADD CONSTRAINT c_p CHECK (id > 0)", "c_p");
+        assertMessage("0A000", "TRUNCATE TABLE p", "c_p");
+        assertMessage("42710", "ALTER TABLE c ADD CONSTRAINT c_p CHECK (id > 0)", "c_p");
         execute("INSERT INTO p VALUES (1, 1)", "INSERT INTO c VALUES (1, 1, 1)", "TRUNCATE TABLE p, c");
         execute("ALTER TABLE c DROP CONSTRAINT c_u", "ALTER TABLE p DROP CONSTRAINT p_u", "DROP TABLE p CASCADE");
         execute("INSERT INTO c VALUES (2, 77, 77)", "DROP INDEX by_p");

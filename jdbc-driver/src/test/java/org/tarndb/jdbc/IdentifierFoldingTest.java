@@ -63,7 +63,7 @@ class IdentifierFoldingTest {
     @Test
     void generatesLowerCaseConstraintNames() throws SQLException {
         assertEquals(
-                List.of("orders_pkey", "orders_note_key", "orders_check"),
+                List.of("orders_pkey", "orders_note_key", "orders_id_check"),
                 values("SELECT CONSTRAINT_NAME FROM INFORMATION_SCHEMA.TABLE_CONSTRAINTS"));
     }
 
@@ -74,7 +74,7 @@ class IdentifierFoldingTest {
                 values("SELECT Upper('a'), COALESCE(NULL, 1), nullif(2, 3), EXTRACT(year FROM DATE '2024-01-01'),"
                         + " String_Agg(note, ','), ROW_NUMBER() OVER (), CURRENT_SCHEMA FROM orders"));
         statement.execute("SET TIME ZONE UTC");
-        assertEquals(List.of("UTC"), values("SHOW Time_Zone"));
+        assertEquals(List.of("UTC"), values("SHOW TIMEZONE"));
     }
 
     @Test

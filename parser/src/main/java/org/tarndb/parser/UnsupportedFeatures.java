@@ -30,8 +30,7 @@ final class UnsupportedFeatures {
             new Feature(
                     "(CALL|CLOSE|CLUSTER|DEALLOCATE|DECLARE|DISCARD|DO|EXECUTE|FETCH|GRANT|LISTEN|LOAD|LOCK|MOVE)",
                     "$1"),
-            new Feature(
-                    "(NOTIFY|PREPARE TRANSACTION|PREPARE|REASSIGN OWNED|REVOKE|SECURITY LABEL|UNLISTEN|VACUUM)", "$1"),
+            new Feature("(NOTIFY|PREPARE TRANSACTION|PREPARE|REASSIGN OWNED|REVOKE|SECURITY LABEL|UNLISTEN)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature(
                     "(SET ROLE|SET SESSION AUTHORIZATION|SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
@@ -42,6 +41,14 @@ final class UnsupportedFeatures {
     private static final List<Feature> CLAUSES = List.of(
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
+            new Feature("[(,] LIKE", "CREATE TABLE ... LIKE"),
+            new Feature(
+                    "(NOT VALID|NOT ENFORCED|VALIDATE CONSTRAINT|ALTER CONSTRAINT|USING INDEX|AUTHORIZATION)", "$1"),
+            new Feature("(SET (?:STATISTICS|STORAGE|COMPRESSION|LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
+            new Feature("WITH (LOCAL |CASCADED )?CHECK OPTION", "WITH CHECK OPTION"),
+            new Feature("WITH \\( (SECURITY_\\w+|CHECK_OPTION)", "view option $1"),
+            new Feature("\\) INCLUDE \\(", "INCLUDE in a constraint"),
+            new Feature("DELETE SET (NULL|DEFAULT) \\(", "a column list for SET $1"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
             new Feature("((?:ENABLE|DISABLE) (?:TRIGGER|RULE)|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)", "$1"),

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
@@ -24,6 +25,7 @@ import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.schema.TemporarySchemas;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.statement.RowEvaluator;
@@ -229,6 +231,22 @@ public final class Database implements AutoCloseable {
     /** Returns the counters of the sequences. */
     public Sequences sequences() {
         return runtime.context.sequences;
+    }
+
+    /** Returns a name for a session's temporary schema that has never been used, without creating the schema. */
+    public String newTemporarySchemaName() {
+        return SearchPath.TEMPORARY_ALIAS + "_" + runtime.context.nextObjectId();
+    }
+
+    /** Drops the temporary schema of a session that has ended. If writes are rejected, the next open drops it. */
+    public void dropTemporarySchema(String name) {
+        try {
+            TemporarySchemas.drop(runtime.pipeline, name::equals);
+        } catch (TarnException e) {
+            if (writeError() == null) {
+                throw e;
+            }
+        }
     }
 
     /** Returns the service that publishes table snapshots. */

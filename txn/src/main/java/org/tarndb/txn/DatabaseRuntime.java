@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
@@ -31,6 +32,7 @@ import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.recovery.Recovery;
+import org.tarndb.txn.schema.TemporarySchemas;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionContext;
@@ -121,6 +123,7 @@ final class DatabaseRuntime {
         this.context = new TransactionContext(
                 env, epoch, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
+        TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
         publications.onConfirmed(confirmedVersion());
     }

@@ -89,6 +89,16 @@ public final class Transaction {
         return active;
     }
 
+    /** Overrides the database's lock timeout for later statements. Zero restores it. */
+    public void setLockTimeoutNanos(long nanos) {
+        state.setLockTimeoutNanos(nanos);
+    }
+
+    /** Returns the newest committed catalog with this transaction's changes, regardless of the read snapshot. */
+    public Catalog catalog() {
+        return state.viewCatalog(state.newestToRead().catalog());
+    }
+
     public boolean hasChanges() {
         return !state.changes().isEmpty();
     }

@@ -351,7 +351,7 @@ class AlterTableTest {
         db.startBuild("I", false);
         assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(drop::commit));
         assertEquals("[[1, 10]]", rows());
-        assertFails(ErrorCode.DEPENDENT_OBJECTS, db.scheduler.actor("drop").call(() -> alterAndCommit(DROP_B)));
+
         assertFails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_BIGINT)));
         commitAlteration(DROP_B_CASCADE);
         assertFalse(db.indexExists("I"));

@@ -393,7 +393,7 @@ class BuildLifecycleTest {
             TarnException e = assertThrows(
                     TarnException.class,
                     () -> s.db.database.builds().start(s.db.table(), TestDatabase.indexOnB("I", false)));
-            assertEquals(ErrorCode.DUPLICATE_OBJECT, e.code());
+            assertEquals(ErrorCode.DUPLICATE_TABLE, e.code());
             s.finishSuccessfully();
         }
     }

@@ -79,8 +79,7 @@ class ConcurrentDdlTest {
     }
 
     private static Ddl renameTable(String name, String newName) {
-        return (db, scope) ->
-                scope.schema().alterTable(find(scope, name), new TableAlteration.Rename(name(newName), List.of()));
+        return (db, scope) -> scope.schema().alterTable(find(scope, name), new TableAlteration.Rename(name(newName)));
     }
 
     private static Ddl createIndex(String name) {
@@ -153,8 +152,8 @@ class ConcurrentDdlTest {
                         createKeyedTable("U", "KEY_1"),
                         createKeyedTable("V", "KEY_1"),
                         ErrorCode.DUPLICATE_OBJECT),
-                Arguments.of("index", null, createIndex("I"), createIndex("I"), ErrorCode.DUPLICATE_OBJECT),
-                Arguments.of("schema", null, createSchema("S"), createSchema("S"), ErrorCode.DUPLICATE_OBJECT),
+                Arguments.of("index", null, createIndex("I"), createIndex("I"), ErrorCode.DUPLICATE_TABLE),
+                Arguments.of("schema", null, createSchema("S"), createSchema("S"), ErrorCode.DUPLICATE_TABLE),
                 Arguments.of(
                         "dropped index", createIndex("I"), dropIndex("I"), dropIndex("I"), ErrorCode.UNDEFINED_OBJECT),
                 Arguments.of(
@@ -174,7 +173,7 @@ class ConcurrentDdlTest {
                         createSchema("S"),
                         createTable("S", "U"),
                         dropSchema("S"),
-                        ErrorCode.OBJECT_NOT_IN_STATE));
+                        ErrorCode.DEPENDENT_OBJECTS));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -151,7 +151,7 @@ class IndexBuildsInterleavingTest {
                         assertTrue(awaitSuccess(fixture.start()));
                         built.incrementAndGet();
                     } catch (TarnException e) {
-                        assertTrue(e.code() == ErrorCode.DUPLICATE_OBJECT || e.code() == ErrorCode.OBJECT_IN_USE);
+                        assertTrue(e.code() == ErrorCode.DUPLICATE_TABLE || e.code() == ErrorCode.OBJECT_IN_USE);
                     }
                 };
                 inParallel(starter, starter);

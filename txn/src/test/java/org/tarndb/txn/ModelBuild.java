@@ -161,7 +161,7 @@ final class ModelBuild {
 
     private static void checkStartError(TarnException e) {
         switch (e.code()) {
-            case DUPLICATE_OBJECT, OBJECT_IN_USE, DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
+            case DUPLICATE_TABLE, OBJECT_IN_USE, DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
             // The journal rejected the registration record.
             case COMMIT_ROLLED_BACK -> {}
             default -> throw new AssertionError("the build could not be registered", e);

@@ -89,12 +89,11 @@ class OnlineForeignKeyTest {
             assertEquals(ForeignKeyState.VALIDATING, f.state(f.db.database.confirmedVersion()));
             assertEquals(1, f.tables.table(ForeignKeyFixture.CHILD).indexes().size());
             f.finish(BuildPhase.DONE);
-            f.assertFails(
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
-                        s.schema().dropIndex(new TableName("public", "I"));
-                        return 0;
-                    }));
+            f.commit(t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
+                s.schema().dropIndex(new TableName("public", "I"));
+                return 0;
+            }));
+            assertTrue(f.tables.table(ForeignKeyFixture.CHILD).indexes().get(0).isOwnedByForeignKey());
         }
     }
 

@@ -24,6 +24,9 @@ public final class MetadataRows {
     private static final Comparator<TableInfo> BY_NAME =
             Comparator.comparing(TableInfo::schema).thenComparing(TableInfo::name);
 
+    private static final List<String> TABLE_TYPES =
+            List.of("SEQUENCE", "TABLE", "TEMPORARY SEQUENCE", "TEMPORARY TABLE", "TEMPORARY VIEW", "VIEW");
+
     private MetadataRows() {}
 
     /** Returns a result without rows for one of the {@link MetadataColumns} lists. */
@@ -32,7 +35,9 @@ public final class MetadataRows {
     }
 
     public static Rows tableTypes() {
-        return toRows(MetadataColumns.TABLE_TYPES, List.<@Nullable Object[]>of(row("TABLE"), row("VIEW")));
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        TABLE_TYPES.forEach(type -> rows.add(row(type)));
+        return toRows(MetadataColumns.TABLE_TYPES, rows);
     }
 
     public static Rows catalogs() {
@@ -56,14 +61,22 @@ public final class MetadataRows {
             @Nullable String schemaPattern,
             @Nullable String tablePattern,
             String @Nullable [] types) {
-        List<String> requested = types == null ? List.of("TABLE", "VIEW") : Arrays.asList(types);
+        List<String> requested = types == null ? TABLE_TYPES : Arrays.asList(types);
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableInfo table :
                 findByPattern(session, catalog, schemaPattern, tablePattern, requested.contains("VIEW"))) {
-            String type = table.schema().equals(TableInfo.SYSTEM_SCHEMA) ? "VIEW" : "TABLE";
-            if (requested.contains(type)) {
-                rows.add(
-                        row(TableInfo.CATALOG, table.schema(), table.name(), type, null, null, null, null, null, null));
+            if (requested.contains(table.type())) {
+                rows.add(row(
+                        TableInfo.CATALOG,
+                        table.schema(),
+                        table.name(),
+                        table.type(),
+                        table.comment(),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null));
             }
         }
         return toRows(MetadataColumns.TABLES, rows, "TABLE_TYPE");
@@ -102,7 +115,7 @@ public final class MetadataRows {
                 JdbcTypes.scale(type),
                 JdbcTypes.radix(type),
                 column.nullable() ? DatabaseMetaData.columnNullable : DatabaseMetaData.columnNoNulls,
-                null,
+                column.comment(),
                 column.defaultSql(),
                 null,
                 null,
@@ -113,8 +126,8 @@ public final class MetadataRows {
                 null,
                 null,
                 null,
-                "NO",
-                "NO");
+                column.autoIncrement() ? "YES" : "NO",
+                column.generated() ? "YES" : "NO");
     }
 
     public static Rows primaryKeys(

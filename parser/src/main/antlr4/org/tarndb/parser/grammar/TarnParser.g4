@@ -25,16 +25,19 @@ statement
     | copy
     | createTable
     | createTableAs
-    | dropTable
+    | createView
+    | createSequence
+    | alterSequence
+    | drop
+    | rename
+    | comment
+    | analyze
     | alterTable
     | createIndex
-    | dropIndex
     | alterIndexBuild
     | alterIndexOptions
-    | renameIndex
     | reindex
     | createSchema
-    | dropSchema
     | truncate
     | startTransaction
     | commit
@@ -47,6 +50,7 @@ statement
     | setTimeZone
     | setDatabase
     | setVariable
+    | resetVariable
     | showVariable
     | explain
     | checkpoint

@@ -1,8 +1,11 @@
 package org.tarndb.parser.build;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
@@ -21,9 +24,10 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     AlterTable alterTable(AlterTableContext context) {
         return new AlterTable(
+                context.VIEW() == null ? ObjectType.TABLE : ObjectType.VIEW,
                 builders.names.qualified(context.qualifiedName()),
                 context.ifExists() != null,
-                visit(context.alterTableAction()),
+                context.alterTableAction().stream().map(this::visit).toList(),
                 source.position(context));
     }
 
@@ -64,7 +68,9 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     @Override
     public AlterTableAction visitSetDefault(TarnParser.SetDefaultContext context) {
         return new AlterTableAction.SetDefault(
-                name(context.identifier()), builders.expressions.value(context.value()), source.position(context));
+                name(context.identifier()),
+                builders.expressions.expression(context.expression()),
+                source.position(context));
     }
 
     @Override
@@ -84,19 +90,58 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitSetDataType(TarnParser.SetDataTypeContext context) {
+        if (context.collation() != null) {
+            builders.types.checkCollation(context.collation());
+        }
         return new AlterTableAction.SetDataType(
-                name(context.identifier()), builders.types.type(context.typeName()), source.position(context));
+                name(context.identifier()),
+                builders.types.type(context.typeName()),
+                builders.expressions.optional(context.expression()),
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAddIdentity(TarnParser.AddIdentityContext context) {
+        return new AlterTableAction.AddIdentity(
+                name(context.identifier()), builders.ddl.identity(context.identity()), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAlterIdentity(TarnParser.AlterIdentityContext context) {
+        Boolean always = null;
+        List<TarnParser.SequenceOptionContext> options = new ArrayList<>();
+        for (TarnParser.IdentityChangeContext change : context.identityChange()) {
+            if (change.GENERATED() == null) {
+                options.add(change.sequenceOption());
+            } else {
+                always = change.ALWAYS() != null;
+            }
+        }
+        return new AlterTableAction.AlterIdentity(
+                name(context.identifier()), always, builders.ddl.sequenceOptions(options), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitDropGeneration(TarnParser.DropGenerationContext context) {
+        return new AlterTableAction.DropGeneration(
+                name(context.identifier()),
+                context.IDENTITY() != null,
+                context.ifExists() != null,
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitSetExpression(TarnParser.SetExpressionContext context) {
+        return new AlterTableAction.SetExpression(
+                name(context.identifier()),
+                builders.expressions.expression(context.expression()),
+                source.position(context));
     }
 
     @Override
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
         return new AlterTableAction.SetOptions(
                 builders.statements.options(context.optionList()), source.position(context));
-    }
-
-    @Override
-    public AlterTableAction visitRenameTable(TarnParser.RenameTableContext context) {
-        return new AlterTableAction.RenameTable(name(context.identifier()), source.position(context));
     }
 
     @Override

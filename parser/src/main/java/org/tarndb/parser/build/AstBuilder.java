@@ -22,6 +22,7 @@ public final class AstBuilder {
     final DmlBuilder dml;
     final ConstraintBuilder constraints;
     final StatementBuilder statements;
+    final DdlBuilder ddl;
     final AlterTableBuilder alterTable;
 
     private AstBuilder(SourceText source) {
@@ -37,6 +38,7 @@ public final class AstBuilder {
         this.dml = new DmlBuilder(this);
         this.constraints = new ConstraintBuilder(this);
         this.statements = new StatementBuilder(this);
+        this.ddl = new DdlBuilder(this);
         this.alterTable = new AlterTableBuilder(this);
     }
 

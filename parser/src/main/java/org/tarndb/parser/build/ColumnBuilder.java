@@ -10,12 +10,9 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Identity;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
 import org.tarndb.parser.ast.statement.TableConstraint;
-import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.ColumnDefinitionContext;
 import org.tarndb.parser.grammar.TarnParser.IdentityOptionContext;
-import org.tarndb.parser.grammar.TarnParser.SequenceOptionContext;
-import org.tarndb.parser.grammar.TarnParser.SignedIntegerContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for one column definition. It collects the column's options, which may appear in any order. */
@@ -75,20 +72,13 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     @Override
     public @Nullable Void visitIdentityOption(IdentityOptionContext context) {
         rejectDuplicate(identity == null, context, "GENERATED");
-        Long start = null;
-        Long increment = null;
-        if (context.identityOptions() != null) {
-            for (SequenceOptionContext option : context.identityOptions().sequenceOption()) {
-                if (option.START() != null) {
-                    rejectDuplicate(start == null, option, "START WITH");
-                    start = integer(option.signedInteger());
-                } else {
-                    rejectDuplicate(increment == null, option, "INCREMENT BY");
-                    increment = integer(option.signedInteger());
-                }
-            }
-        }
-        identity = new Identity(context.ALWAYS() != null, start, increment, builders.source.position(context));
+        identity = builders.ddl.identity(context.identity());
+        return null;
+    }
+
+    @Override
+    public @Nullable Void visitCollationOption(TarnParser.CollationOptionContext context) {
+        builders.types.checkCollation(context.collation());
         return null;
     }
 
@@ -105,17 +95,6 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     private void rejectDuplicate(boolean first, ParserRuleContext context, String option) {
         if (!first) {
             throw builders.source.error(context, option + " specified more than once", null);
-        }
-    }
-
-    private long integer(SignedIntegerContext context) {
-        try {
-            return Long.parseLong(context.getText());
-        } catch (NumberFormatException e) {
-            ParseException error = builders.source.error(
-                    context, "value \"" + context.getText() + "\" is out of range for type BIGINT", null);
-            error.initCause(e);
-            throw error;
         }
     }
 }

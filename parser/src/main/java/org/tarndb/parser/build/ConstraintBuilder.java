@@ -32,6 +32,7 @@ final class ConstraintBuilder {
         Position position = builders.source.position(context);
         ConstraintBodyContext body = context.constraintBody();
         List<Identifier> columns = builders.names.list(body.identifierList());
+        requireImmediate(body.deferrability());
         if (body.PRIMARY() != null) {
             return new TableConstraint.PrimaryKey(name, columns, position);
         }
@@ -46,6 +47,7 @@ final class ConstraintBuilder {
     TableConstraint ofColumn(
             Identifier column, @Nullable Identifier name, ColumnConstraintContext body, Position position) {
         List<Identifier> columns = List.of(column);
+        requireImmediate(body.deferrability());
         if (body.PRIMARY() != null) {
             return new TableConstraint.PrimaryKey(name, columns, position);
         }
@@ -55,6 +57,12 @@ final class ConstraintBuilder {
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
                 : new TableConstraint.Check(name, builders.expressions.expression(body.expression()), position);
+    }
+
+    private void requireImmediate(@Nullable DeferrabilityContext context) {
+        if (context != null && deferrability(context) != Deferrability.NOT_DEFERRABLE) {
+            throw builders.source.unsupported(context, "a deferrable primary key or unique constraint");
+        }
     }
 
     static boolean nullsDistinct(@Nullable NullsDistinctContext context) {

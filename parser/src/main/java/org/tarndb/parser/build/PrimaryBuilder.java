@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.FieldSelectionContext;
@@ -113,10 +114,17 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitCast(TarnParser.CastContext context) {
-        return new Cast(
+        return cast(
                 builders.expressions.expression(context.expression()),
                 builders.types.type(context.typeName()),
                 source.position(context));
+    }
+
+    /** Builds a cast. There is no type {@code regclass}: a function of that name checks a relation name. */
+    static Expression cast(Expression operand, TypeName type, Position position) {
+        return type.name().toString().equals("regclass") && !type.array()
+                ? CallBuilder.call("regclass", position, operand)
+                : new Cast(operand, type, position);
     }
 
     @Override

@@ -1,32 +1,26 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
+import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
-import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.Commit;
-import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateSchema;
-import org.tarndb.parser.ast.statement.CreateTable;
-import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.DropBehavior;
-import org.tarndb.parser.ast.statement.DropIndex;
 import org.tarndb.parser.ast.statement.DropPublication;
-import org.tarndb.parser.ast.statement.DropSchema;
-import org.tarndb.parser.ast.statement.DropTable;
 import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.OnlineClause;
@@ -34,7 +28,6 @@ import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
-import org.tarndb.parser.ast.statement.RenameIndex;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -48,11 +41,9 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
-import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterIndexBuildContext;
@@ -63,12 +54,11 @@ import org.tarndb.parser.grammar.TarnParser.OptionContext;
 import org.tarndb.parser.grammar.TarnParser.OptionListContext;
 import org.tarndb.parser.grammar.TarnParser.RetentionContext;
 import org.tarndb.parser.grammar.TarnParser.StatementContext;
-import org.tarndb.parser.grammar.TarnParser.TableElementContext;
 import org.tarndb.parser.grammar.TarnParser.TransactionModeContext;
 import org.tarndb.parser.grammar.TarnParser.TransactionModesContext;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
-/** Builder for statements. Queries, DML and ALTER TABLE are delegated to their own builders. */
+/** Builder for statements. Queries, DML and most DDL are delegated to their own builders. */
 final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     private final AstBuilder builders;
@@ -81,6 +71,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     Statement build(StatementContext context) {
         return context.getChild(0).accept(this);
+    }
+
+    /** Handles the statements that have no method in this class. */
+    @Override
+    public Statement visitChildren(RuleNode node) {
+        return node.accept(builders.ddl);
     }
 
     @Override
@@ -120,75 +116,8 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
-    public Statement visitCreateTable(TarnParser.CreateTableContext context) {
-        List<ColumnDefinition> columns = context.tableElement().stream()
-                .map(TableElementContext::columnDefinition)
-                .filter(column -> column != null)
-                .map(column -> ColumnBuilder.column(builders, column))
-                .toList();
-        List<TableConstraint> constraints = context.tableElement().stream()
-                .map(TableElementContext::tableConstraint)
-                .filter(constraint -> constraint != null)
-                .map(builders.constraints::ofTable)
-                .toList();
-        return new CreateTable(
-                builders.names.qualified(context.qualifiedName()),
-                context.ifNotExists() != null,
-                columns,
-                constraints,
-                options(context.optionList()),
-                source.position(context));
-    }
-
-    @Override
-    public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
-        return new CreateTableAs(
-                builders.names.qualified(context.qualifiedName()),
-                context.ifNotExists() != null,
-                builders.names.list(context.identifierList()),
-                builders.queries.query(context.query()),
-                context.NO() == null,
-                source.position(context));
-    }
-
-    @Override
-    public Statement visitDropTable(TarnParser.DropTableContext context) {
-        return new DropTable(
-                builders.names.qualified(context.qualifiedName()),
-                context.ifExists() != null,
-                behavior(context.dropBehavior()),
-                source.position(context));
-    }
-
-    @Override
     public Statement visitAlterTable(TarnParser.AlterTableContext context) {
         return builders.alterTable.alterTable(context);
-    }
-
-    @Override
-    public Statement visitCreateIndex(TarnParser.CreateIndexContext context) {
-        return new CreateIndex(
-                builders.names.qualified(context.name),
-                context.UNIQUE() != null,
-                context.ifNotExists() != null,
-                builders.names.qualified(context.table),
-                builders.queries.sortItems(context.sortItem()),
-                builders.names.list(context.identifierList()),
-                ConstraintBuilder.nullsDistinct(context.nullsDistinct()),
-                builders.expressions.optional(context.where),
-                context.ONLINE() != null,
-                context.NOWAIT() != null,
-                options(context.optionList()),
-                source.position(context));
-    }
-
-    @Override
-    public Statement visitDropIndex(TarnParser.DropIndexContext context) {
-        return new DropIndex(
-                builders.names.qualified(context.qualifiedName()),
-                context.ifExists() != null,
-                behavior(context.dropBehavior()),
-                source.position(context));
     }
 
     @Override
@@ -206,20 +135,13 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
-    public Statement visitRenameIndex(TarnParser.RenameIndexContext context) {
-        return new RenameIndex(
-                builders.names.qualified(context.qualifiedName()),
-                context.ifExists() != null,
-                builders.names.identifier(context.identifier()),
-                source.position(context));
-    }
-
-    @Override
     public Statement visitReindex(TarnParser.ReindexContext context) {
         return new Reindex(
                 context.INDEX() != null ? Reindex.Target.INDEX : Reindex.Target.TABLE,
                 builders.names.qualified(context.qualifiedName()),
-                online(context.onlineClause()),
+                context.CONCURRENTLY() == null
+                        ? online(context.onlineClause())
+                        : new OnlineClause(false, List.of(), source.position(context)),
                 source.position(context));
     }
 
@@ -229,20 +151,6 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
                 builders.names.identifier(context.identifier()),
                 context.ifNotExists() != null,
                 source.position(context));
-    }
-
-    @Override
-    public Statement visitDropSchema(TarnParser.DropSchemaContext context) {
-        return new DropSchema(
-                builders.names.identifier(context.identifier()),
-                context.ifExists() != null,
-                behavior(context.dropBehavior()),
-                source.position(context));
-    }
-
-    @Override
-    public Statement visitTruncate(TarnParser.TruncateContext context) {
-        return new Truncate(builders.names.qualified(context.qualifiedName()), source.position(context));
     }
 
     @Override
@@ -305,37 +213,47 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         return new SetSchema(name, position);
     }
 
-    /** Rewrites {@code SET TIME ZONE x} as {@code SET time_zone = x}. */
+    /** Rewrites {@code SET TIME ZONE x} as {@code SET timezone = x}. */
     @Override
     public Statement visitSetTimeZone(TarnParser.SetTimeZoneContext context) {
         Position position = source.position(context);
-        Identifier name = new Identifier(
-                "time_zone", false, source.position(context.TIME().getSymbol()));
-        Expression value = context.LOCAL() == null
-                ? builders.expressions.value(context.value())
-                : new ColumnReference(
-                        new QualifiedName(
-                                List.of(builders.names.identifier(
-                                        context.LOCAL().getSymbol())),
-                                position),
-                        source.position(context.LOCAL().getSymbol()));
-        return new SetVariable(QualifiedName.of(name), value, position);
+        return new SetVariable(
+                QualifiedName.of(new Identifier("timezone", false, position)),
+                context.LOCAL() != null,
+                List.of(builders.expressions.assignable(context.assignable())),
+                position);
     }
 
     @Override
     public Statement visitSetVariable(TarnParser.SetVariableContext context) {
+        Position position = source.position(context);
+        List<Expression> values = context.ON() == null
+                ? context.assignable().stream()
+                        .map(builders.expressions::assignable)
+                        .toList()
+                : List.of(new Literal.StringLiteral("on", position));
         return new SetVariable(
-                builders.names.qualified(context.qualifiedName()),
-                builders.expressions.assignable(context.assignable()),
-                source.position(context));
+                builders.names.qualified(context.qualifiedName()), context.LOCAL() != null, values, position);
+    }
+
+    @Override
+    public Statement visitResetVariable(TarnParser.ResetVariableContext context) {
+        Position position = source.position(context);
+        return new SetVariable(
+                variableName(context.variableName()), false, List.of(new DefaultValue(position)), position);
     }
 
     @Override
     public Statement visitShowVariable(TarnParser.ShowVariableContext context) {
-        QualifiedName name = context.ALL() == null
-                ? builders.names.qualified(context.qualifiedName())
-                : QualifiedName.of(builders.names.identifier(context.ALL().getSymbol()));
-        return new ShowVariable(name, source.position(context));
+        return new ShowVariable(variableName(context.variableName()), source.position(context));
+    }
+
+    private QualifiedName variableName(TarnParser.VariableNameContext context) {
+        if (context.qualifiedName() != null) {
+            return builders.names.qualified(context.qualifiedName());
+        }
+        String name = context.ALL() != null ? "all" : context.ZONE() != null ? "timezone" : "transaction_isolation";
+        return QualifiedName.of(new Identifier(name, context.ALL() != null, source.position(context)));
     }
 
     @Override

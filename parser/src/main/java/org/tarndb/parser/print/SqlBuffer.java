@@ -2,12 +2,13 @@ package org.tarndb.parser.print;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Precedence;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -23,19 +24,14 @@ final class SqlBuffer {
     private final ExpressionPrinter expressions = new ExpressionPrinter(this);
     private final QueryPrinter queries = new QueryPrinter(this);
     private final StatementPrinter statements = new StatementPrinter(this);
-    private final UnaryOperator<QualifiedName> columnNames;
+    private final SqlRewriter rewriter;
 
     SqlBuffer() {
-        this(UnaryOperator.identity());
+        this(new SqlRewriter() {});
     }
 
-    /**
-     * Creates an empty buffer.
-     *
-     * @param columnNames maps each column reference to the name to print
-     */
-    SqlBuffer(UnaryOperator<QualifiedName> columnNames) {
-        this.columnNames = columnNames;
+    SqlBuffer(SqlRewriter rewriter) {
+        this.rewriter = rewriter;
     }
 
     SqlBuffer add(String sql) {
@@ -73,7 +69,7 @@ final class SqlBuffer {
     }
 
     SqlBuffer column(QualifiedName name) {
-        return name(columnNames.apply(name));
+        return name(rewriter.column(name));
     }
 
     SqlBuffer name(QualifiedName name) {
@@ -95,11 +91,11 @@ final class SqlBuffer {
     }
 
     SqlBuffer type(TypeName type) {
-        return TypePrinter.print(this, type);
+        return TypePrinter.print(this, rewriter.type(type));
     }
 
     SqlBuffer expression(Expression expression) {
-        return expression.accept(expressions);
+        return (expression instanceof FunctionCall call ? rewriter.call(call) : expression).accept(expressions);
     }
 
     /** Appends an expression, in parentheses if its precedence is lower than {@code precedence}. */
@@ -131,11 +127,11 @@ final class SqlBuffer {
     }
 
     SqlBuffer selectItem(SelectItem item) {
-        return queries.selectItem(item);
+        return list(rewriter.selectItem(item), queries::selectItem);
     }
 
     SqlBuffer table(TableReference table) {
-        return table.accept(queries);
+        return (table instanceof NamedTable named ? rewriter.table(named) : table).accept(queries);
     }
 
     SqlBuffer statement(Statement statement) {

@@ -34,9 +34,22 @@ public final class SqlPrinter {
      * @param columns maps each referenced column to the name to print
      */
     public static String print(Expression expression, UnaryOperator<Identifier> columns) {
-        return new SqlBuffer(name -> QualifiedName.of(columns.apply(name.last())))
-                .expression(expression)
-                .toString();
+        return rewrite(expression, new SqlRewriter() {
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                return QualifiedName.of(columns.apply(name.last()));
+            }
+        });
+    }
+
+    /** Returns the SQL text of an expression with some of its nodes replaced. */
+    public static String rewrite(Expression expression, SqlRewriter rewriter) {
+        return new SqlBuffer(rewriter).expression(expression).toString();
+    }
+
+    /** Returns the SQL text of a statement with some of its nodes replaced. */
+    public static String rewrite(Statement statement, SqlRewriter rewriter) {
+        return new SqlBuffer(rewriter).statement(statement).toString();
     }
 
     /** Returns the SQL text of a type name. */

@@ -13,26 +13,29 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.parser.ast.statement.AlterPublication;
+import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
+import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateSchema;
+import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTag;
+import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
-import org.tarndb.parser.ast.statement.DropIndex;
 import org.tarndb.parser.ast.statement.DropPublication;
-import org.tarndb.parser.ast.statement.DropSchema;
-import org.tarndb.parser.ast.statement.DropTable;
 import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.Explain;
@@ -42,12 +45,14 @@ import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
-import org.tarndb.parser.ast.statement.RenameIndex;
+import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -157,34 +162,99 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitCreateTable(CreateTable node) {
-        out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
+        out.add("CREATE ")
+                .addIf(node.temporary(), "TEMPORARY ")
+                .add("TABLE ")
+                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
+                .name(node.name());
         out.add(" (")
                 .list(node.columns(), columns::column)
                 .addIf(!node.columns().isEmpty() && !node.constraints().isEmpty(), ", ")
                 .list(node.constraints(), columns::tableConstraint)
                 .add(")");
-        return options(" WITH ", node.options());
+        options(" WITH ", node.options());
+        return onCommit(node.onCommit());
+    }
+
+    private SqlBuffer onCommit(@Nullable OnCommit action) {
+        return action == null ? out : out.add(" ON COMMIT " + action.name().replace('_', ' '));
     }
 
     @Override
     public SqlBuffer visitCreateTableAs(CreateTableAs node) {
-        out.add("CREATE TABLE ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
-        return out.names(node.columns()).add(" AS ").query(node.query()).addIf(!node.withData(), " WITH NO DATA");
+        out.add("CREATE ")
+                .addIf(node.temporary(), "TEMPORARY ")
+                .add("TABLE ")
+                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
+                .name(node.name());
+        out.names(node.columns());
+        return onCommit(node.onCommit()).add(" AS ").query(node.query()).addIf(!node.withData(), " WITH NO DATA");
     }
 
     @Override
-    public SqlBuffer visitDropTable(DropTable node) {
-        out.add("DROP TABLE ").addIf(node.ifExists(), "IF EXISTS ").list(node.names(), out::name);
+    public SqlBuffer visitCreateView(CreateView node) {
+        return out.add("CREATE ")
+                .addIf(node.orReplace(), "OR REPLACE ")
+                .addIf(node.temporary(), "TEMPORARY ")
+                .add("VIEW ")
+                .name(node.name())
+                .names(node.columns())
+                .add(" AS ")
+                .query(node.query());
+    }
+
+    @Override
+    public SqlBuffer visitCreateSequence(CreateSequence node) {
+        out.add("CREATE ")
+                .addIf(node.temporary(), "TEMPORARY ")
+                .add("SEQUENCE ")
+                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
+                .name(node.name());
+        return columns.sequenceOptions(node.options());
+    }
+
+    @Override
+    public SqlBuffer visitAlterSequence(AlterSequence node) {
+        out.add("ALTER SEQUENCE ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
+        return columns.sequenceOptions(node.options());
+    }
+
+    @Override
+    public SqlBuffer visitComment(Comment node) {
+        out.add("COMMENT ON " + node.type() + " ");
+        if (node.member() == null) {
+            out.name(node.name());
+        } else if (node.type() == ObjectType.COLUMN) {
+            out.name(node.name()).add(".").name(node.member());
+        } else {
+            out.name(node.member()).add(" ON ").name(node.name());
+        }
+        return node.text() == null ? out.add(" IS NULL") : out.add(" IS ").string(node.text());
+    }
+
+    @Override
+    public SqlBuffer visitAnalyze(Analyze node) {
+        return out.add("ANALYZE")
+                .clause(" ", node.targets(), target -> out.name(target.table()).names(target.columns()));
+    }
+
+    @Override
+    public SqlBuffer visitDrop(Drop node) {
+        out.add("DROP " + node.type() + " ")
+                .addIf(node.ifExists(), "IF EXISTS ")
+                .list(node.names(), out::name);
         return behavior(out, node.behavior());
     }
 
     @Override
     public SqlBuffer visitAlterTable(AlterTable node) {
-        out.add("ALTER TABLE ")
+        return out.add("ALTER " + node.type() + " ")
                 .addIf(node.ifExists(), "IF EXISTS ")
                 .name(node.table())
-                .add(" ");
-        AlterTableAction action = node.action();
+                .clause(" ", node.actions(), this::alterTableAction);
+    }
+
+    private SqlBuffer alterTableAction(AlterTableAction action) {
         if (action instanceof AlterTableAction.AddColumn add) {
             out.add("ADD COLUMN ").addIf(add.ifNotExists(), "IF NOT EXISTS ");
             return columns.column(add.column());
@@ -210,10 +280,11 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitCreateIndex(CreateIndex node) {
-        out.add(node.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ")
-                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
-                .name(node.name())
-                .add(" ON ")
+        out.add(node.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ").addIf(node.ifNotExists(), "IF NOT EXISTS ");
+        if (node.name() != null) {
+            out.name(node.name()).add(" ");
+        }
+        out.add("ON ")
                 .name(node.table())
                 .add(" (")
                 .list(node.keys(), this::indexKey)
@@ -228,12 +299,6 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     @Override
-    public SqlBuffer visitDropIndex(DropIndex node) {
-        out.add("DROP INDEX ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
-        return behavior(out, node.behavior());
-    }
-
-    @Override
     public SqlBuffer visitAlterIndexBuild(AlterIndexBuild node) {
         return out.add("ALTER INDEX ").name(node.name()).add(" " + node.action() + " BUILD");
     }
@@ -245,12 +310,12 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     @Override
-    public SqlBuffer visitRenameIndex(RenameIndex node) {
-        return out.add("ALTER INDEX ")
+    public SqlBuffer visitRename(Rename node) {
+        return out.add("ALTER " + node.type() + " ")
                 .addIf(node.ifExists(), "IF EXISTS ")
                 .name(node.name())
-                .add(" RENAME TO ")
-                .name(node.newName());
+                .add(node.setSchema() ? " SET SCHEMA " : " RENAME TO ")
+                .name(node.target());
     }
 
     @Override
@@ -267,14 +332,9 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     @Override
-    public SqlBuffer visitDropSchema(DropSchema node) {
-        out.add("DROP SCHEMA ").addIf(node.ifExists(), "IF EXISTS ").name(node.name());
-        return behavior(out, node.behavior());
-    }
-
-    @Override
     public SqlBuffer visitTruncate(Truncate node) {
-        return out.add("TRUNCATE TABLE ").list(node.tables(), out::name);
+        out.add("TRUNCATE TABLE ").list(node.tables(), out::name).addIf(node.restartIdentity(), " RESTART IDENTITY");
+        return behavior(out, node.behavior());
     }
 
     @Override
@@ -328,7 +388,10 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitSetVariable(SetVariable node) {
-        return out.add("SET ").name(node.name()).add(" = ").expression(node.value());
+        return out.add("SET ")
+                .addIf(node.local(), "LOCAL ")
+                .name(node.name())
+                .clause(" = ", node.values(), out::expression);
     }
 
     @Override
@@ -503,9 +566,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     private SqlBuffer rename(AlterTableAction action) {
-        if (action instanceof AlterTableAction.RenameTable rename) {
-            return out.add("RENAME TO ").name(rename.newName());
-        }
+
         if (action instanceof AlterTableAction.RenameConstraint rename) {
             return out.add("RENAME CONSTRAINT ")
                     .name(rename.constraint())
@@ -532,7 +593,29 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
             return alter(drop.column()).add("DROP NOT NULL");
         }
         if (action instanceof AlterTableAction.SetDataType set) {
-            return alter(set.column()).add("SET DATA TYPE ").type(set.type());
+            return alter(set.column()).add("SET DATA TYPE ").type(set.type()).clause(" USING ", set.using());
+        }
+        if (action instanceof AlterTableAction.AddIdentity add) {
+            alter(add.column()).add("ADD");
+            return columns.identity(add.identity());
+        }
+        if (action instanceof AlterTableAction.AlterIdentity change) {
+            out.add("ALTER COLUMN ").name(change.column());
+            if (change.always() != null) {
+                out.add(change.always() ? " SET GENERATED ALWAYS" : " SET GENERATED BY DEFAULT");
+            }
+            return columns.sequenceOptions(change.options());
+        }
+        if (action instanceof AlterTableAction.DropGeneration drop) {
+            return alter(drop.column())
+                    .add(drop.identity() ? "DROP IDENTITY" : "DROP EXPRESSION")
+                    .addIf(drop.ifExists(), " IF EXISTS");
+        }
+        if (action instanceof AlterTableAction.SetExpression set) {
+            return alter(set.column())
+                    .add("SET EXPRESSION AS (")
+                    .expression(set.value())
+                    .add(")");
         }
         throw new IllegalStateException("no printer for " + action);
     }

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -33,6 +34,9 @@ public final class BindContext {
     /** The maximum width of a select list or a join. */
     public static final int MAX_COLUMNS = 10_000;
 
+    private static final Set<String> STATEFUL_FUNCTIONS =
+            Set.of("nextval", "currval", "lastval", "setval", "pg_get_sequence_data", "set_config", "setseed");
+
     private final ParameterTypes parameters;
     private final boolean allowsParameters;
     private final Cancellation cancellation;
@@ -42,6 +46,7 @@ public final class BindContext {
     private int depth;
     private int sideEffects;
     private boolean locksRows;
+    private boolean stateful;
 
     /** Creates a context. {@code parameters} is null if parameters are not allowed. */
     public BindContext(NameResolver names, @Nullable ParameterTypes parameters, Cancellation cancellation) {
@@ -87,6 +92,11 @@ public final class BindContext {
         return locksRows;
     }
 
+    /** Returns whether the statement uses a sequence or changes the session, so that its timing matters. */
+    public boolean isStateful() {
+        return stateful;
+    }
+
     void recordLocking() {
         sideEffects++;
         locksRows = true;
@@ -96,7 +106,9 @@ public final class BindContext {
     public <T> T inStoredSql(Supplier<T> analysis) {
         NameResolver outerNames = names;
         References outerReferences = references;
-        names = new NameResolver(names.catalog(), SearchPath.DEFAULT);
+        names = new NameResolver(
+                names.catalog(),
+                new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), names.path().temporarySchema()));
         references = new References();
         try {
             return analysis.get();
@@ -147,6 +159,7 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
+        stateful |= STATEFUL_FUNCTIONS.contains(name);
         sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
         return call;
     }

@@ -105,7 +105,9 @@ public final class ExpressionBinder {
                                 ? column
                                 : column.withLabel(selected.alias().text()));
             } else {
-                columns.addAll(expand(((SelectItem.AllColumns) item).qualifier(), item));
+                List<OutputColumn> expanded = expand(((SelectItem.AllColumns) item).qualifier(), item);
+                context.references().addStar(item, expanded, scope.row());
+                columns.addAll(expanded);
             }
             BindContext.checkLimit(columns.size(), BindContext.MAX_COLUMNS, "columns in a select list");
         }

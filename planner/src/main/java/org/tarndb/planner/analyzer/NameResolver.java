@@ -4,11 +4,15 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -18,9 +22,23 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */
 public record NameResolver(Catalog catalog, SearchPath path) {
+    /** Parses a name that is given as a string, as in {@code nextval('app."Ids"')}. Throws INVALID_NAME. */
+    public static QualifiedName parse(String text) {
+        List<String> parts = Identifiers.split(text, '.');
+        if (parts == null || parts.isEmpty()) {
+            throw new TarnException(ErrorCode.INVALID_NAME, "invalid name syntax: \"" + text + "\"");
+        }
+        return Identifiers.qualified(parts);
+    }
+
+    /** Returns the schema-qualified SQL text of a name. */
+    public static String print(TableName name) {
+        return Identifiers.quote(name.schema()) + "." + Identifiers.quote(name.name());
+    }
     /** Returns the schema-qualified name of a table, view, sequence or type, whether or not the object exists. */
     public TableName resolve(QualifiedName name) {
         return resolve(name, candidate -> catalog.object(candidate) != null);
@@ -85,7 +103,9 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** Looks up an object of one kind. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */
     public SchemaObject require(QualifiedName name, ObjectKind kind) {
         SchemaObject object = find(name);
-        if (object == null && !resolve(name).schema().equals(Catalog.INFORMATION_SCHEMA)) {
+        if (object == null
+                && !resolve(name).schema().equals(Catalog.INFORMATION_SCHEMA)
+                && !catalog.isNameInUse(resolve(name))) {
             throw undefined(name, kind);
         }
         if (object == null || object.kind() != kind) {
@@ -98,6 +118,14 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         return (TableDef) require(name, ObjectKind.TABLE);
     }
 
+    public IndexDef requireIndex(QualifiedName name) {
+        IndexDef index = catalog.index(resolveIndex(name));
+        if (index == null) {
+            throw undefinedIndex(name);
+        }
+        return index;
+    }
+
     public SequenceDef requireSequence(QualifiedName name) {
         return (SequenceDef) require(name, ObjectKind.SEQUENCE);
     }
@@ -108,7 +136,24 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (object instanceof TableDef || object instanceof ViewDef) {
             return object;
         }
+        if (object instanceof SequenceDef sequence) {
+            return asView(sequence);
+        }
         throw undefined(name, ObjectKind.TABLE);
+    }
+
+    /** Returns the one-row view that reading a sequence yields. */
+    private static ViewDef asView(SequenceDef sequence) {
+        return new ViewDef(
+                sequence.id(),
+                sequence.name(),
+                List.of(
+                        new ColumnDef("last_value", SqlType.BIGINT, true, null),
+                        new ColumnDef("log_cnt", SqlType.BIGINT, true, null),
+                        new ColumnDef("is_called", SqlType.BOOLEAN, true, null)),
+                "SELECT last_value, 0::bigint, is_called FROM pg_get_sequence_data("
+                        + SqlType.TEXT.literal(print(sequence.name())) + ")",
+                Set.of());
     }
 
     /** Looks up the target of a statement that modifies rows. */
@@ -122,7 +167,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
     public TarnException undefined(QualifiedName name, ObjectKind kind) {
         TableName resolved = resolve(name);
-        if (!name.isSimple() && resolved.schema().equals(Catalog.PG_CATALOG)) {
+        if (resolved.name().startsWith("pg_")
+                && (name.isSimple() || resolved.schema().equals(Catalog.PG_CATALOG))) {
             return StatementErrors.unsupported("system catalog \"" + name + "\"", name)
                     .withHint("Use information_schema.");
         }

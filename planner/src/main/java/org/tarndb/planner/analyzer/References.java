@@ -1,16 +1,29 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 
 /** The tables, views and columns that a statement names directly. Not thread-safe. */
 public final class References {
+    /** The columns that a {@code *} stands for, and the row that they come from. */
+    private record Star(List<OutputColumn> columns, RowScope row) {}
+
+    private final Map<SelectItem, Star> stars = new IdentityHashMap<>(2);
+    private final Set<TableDef> groupedByKey = new LinkedHashSet<>();
     private final Map<TableName, Set<String>> relations = new LinkedHashMap<>();
     private final Map<NamedTable, TableName> tables = new IdentityHashMap<>(2);
 
@@ -22,6 +35,49 @@ public final class References {
     /** Returns the table or view that each FROM item names, by identity of the item. */
     public Map<NamedTable, TableName> tables() {
         return tables;
+    }
+
+    /** Returns the tables whose primary key makes ungrouped columns valid in a grouped query. Modifiable. */
+    public Set<TableDef> groupedByKey() {
+        return groupedByKey;
+    }
+
+    void addStar(SelectItem item, List<OutputColumn> columns, RowScope row) {
+        stars.put(item, new Star(columns, row));
+    }
+
+    /** Returns explicit column references that are equivalent to a {@code *}. Any other item is returned as is. */
+    public List<SelectItem> expand(SelectItem item) {
+        Star star = stars.get(item);
+        if (star == null || star.columns.isEmpty()) {
+            return List.of(item);
+        }
+        QualifiedName qualifier = ((SelectItem.AllColumns) item).qualifier();
+        List<SelectItem> items = new ArrayList<>();
+        for (OutputColumn column : star.columns) {
+            RowScope.Relation source = star.row.relations().stream()
+                    .filter(relation -> relation.columns().contains(column))
+                    .findFirst()
+                    .orElse(null);
+            String table = qualifier != null ? qualifier.last().text() : source == null ? null : source.name();
+            if (table == null
+                    || source == null
+                    || !hasRepeatedLabels(source)
+                    || Collections.indexOfSubList(star.columns, source.columns()) < 0) {
+                QualifiedName name =
+                        Identifiers.qualified(table == null ? List.of(column.label()) : List.of(table, column.label()));
+                items.add(new SelectItem.SelectExpression(
+                        new ColumnReference(name, item.position()), null, item.position()));
+            } else if (source.columns().indexOf(column) == 0) {
+                items.add(new SelectItem.AllColumns(Identifiers.qualified(List.of(table)), item.position()));
+            }
+        }
+        return items;
+    }
+
+    private static boolean hasRepeatedLabels(RowScope.Relation relation) {
+        return relation.columns().stream().map(OutputColumn::label).distinct().count()
+                < relation.columns().size();
     }
 
     public void add(NamedTable reference, TableName relation) {

@@ -181,6 +181,11 @@ public final class RowScope implements Scope {
         visible.add(position, merged);
     }
 
+    @Override
+    public RowScope row() {
+        return this;
+    }
+
     public int width() {
         return width;
     }

@@ -10,6 +10,8 @@ import org.tarndb.planner.expr.Expr;
 
 /** The names and constructs that an expression may use. */
 public interface Scope {
+    /** Returns the FROM items of the innermost query. */
+    RowScope row();
     /** Returns a column, or null if neither it nor its qualifier is in scope. */
     @Nullable
     OutputColumn column(QualifiedName name);

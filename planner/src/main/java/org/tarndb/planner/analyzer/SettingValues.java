@@ -2,7 +2,10 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -17,6 +20,26 @@ import org.tarndb.storage.error.TarnException;
 /** Conversion of the value in a SET statement or an option list to a string. */
 public final class SettingValues {
     private SettingValues() {}
+
+    /** Returns the values of a SET statement as one comma-separated string, or null for DEFAULT. */
+    public static @Nullable String ofList(String name, List<Expression> values) {
+        boolean identifiers = name.equals("search_path");
+        if (values.size() > 1 && !identifiers && !name.equals("datestyle")) {
+            throw errorAt(values.get(1), ErrorCode.INVALID_PARAMETER_VALUE, "SET " + name + " takes only one argument");
+        }
+        if (name.equals("timezone") && values.get(0) instanceof Cast) {
+            throw StatementErrors.unsupported("an interval as a time zone", values.get(0));
+        }
+        StringJoiner list = new StringJoiner(", ");
+        for (Expression value : values) {
+            String text = of(name, value);
+            if (text == null) {
+                return null;
+            }
+            list.add(identifiers ? Identifiers.quote(text) : text);
+        }
+        return list.toString();
+    }
 
     /**
      * Returns the value as a string, or null for DEFAULT.

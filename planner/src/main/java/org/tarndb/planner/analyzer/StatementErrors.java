@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -13,8 +14,10 @@ public final class StatementErrors {
 
     /** Creates an error at the position of a syntax-tree node. */
     public static TarnException errorAt(Node node, ErrorCode code, String message) {
-        return new TarnException(code, message)
-                .withPosition(node.position().line(), node.position().column());
+        TarnException error = new TarnException(code, message);
+        return node.position().equals(Position.NONE)
+                ? error
+                : error.withPosition(node.position().line(), node.position().column());
     }
 
     /** Creates the error for syntax that the parser accepts but the engine does not implement. */

@@ -101,6 +101,8 @@ public interface Session extends AutoCloseable {
     /** Returns the session time zone. */
     ZoneId zone();
 
+    /** Returns the first existing schema of the search path, or null. */
+    @Nullable
     String schema();
 
     /** Sets the schema for unqualified names. Fails with {@code UNDEFINED_SCHEMA} if it does not exist. */
@@ -116,7 +118,7 @@ public interface Session extends AutoCloseable {
     /** Returns the sorted names of all schemas visible to this session, including the system schema. */
     List<String> schemas();
 
-    /** Describes the visible tables whose schema and name pass a filter, in no particular order. */
+    /** Describes the visible tables, views and sequences whose schema and name pass a filter, in no particular order. */
     List<TableInfo> tables(BiPredicate<String, String> filter);
 
     /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA}. */

@@ -7,15 +7,18 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A description of a table or system view for client tools. It refers to other objects by name, and omits indexes and
+ * A description of a table, view or sequence for client tools. It refers to other objects by name, and omits indexes and
  * foreign keys that are still being built.
  *
+ * @param type TABLE, VIEW or SEQUENCE, preceded by "TEMPORARY " for a temporary object
  * @param indexes the primary key, if any, followed by the secondary indexes
- * @param rowCount counts the rows on demand, as a read by the session's transaction; 0 for a system view
+ * @param rowCount counts the rows on demand, as a read by the session's transaction; 0 if not a table
  */
 public record TableInfo(
         String schema,
         String name,
+        String type,
+        @Nullable String comment,
         List<Column> columns,
         List<Index> indexes,
         List<ForeignKey> foreignKeys,
@@ -31,7 +34,10 @@ public record TableInfo(
             String name,
             SqlType type,
             boolean nullable,
-            @Nullable String defaultSql) {}
+            @Nullable String defaultSql,
+            boolean autoIncrement,
+            boolean generated,
+            @Nullable String comment) {}
 
     /** An index. A partial index has the SQL text of its predicate. */
     public record Index(

@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.expr.ColumnRef;
@@ -80,19 +81,19 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
      * Checks that expressions have one value per group. A column of a table whose primary key is grouped has one, and
      * becomes an additional key of the returned grouping.
      */
-    Grouping cover(List<Expr> exprs, RowScope row, Node query) {
+    Grouping cover(List<Expr> exprs, RowScope row, Node query, References references) {
         Grouping result = this;
         for (Expr expr : exprs) {
             if (!result.keys.contains(expr)) {
                 result = expr instanceof ColumnRef column && column.index() < row.width()
-                        ? result.withDependent(column, row, query)
-                        : result.cover(Exprs.children(expr), row, query);
+                        ? result.withDependent(column, row, query, references)
+                        : result.cover(Exprs.children(expr), row, query, references);
             }
         }
         return result;
     }
 
-    private Grouping withDependent(ColumnRef column, RowScope row, Node query) {
+    private Grouping withDependent(ColumnRef column, RowScope row, Node query, References references) {
         Relation relation = row.relations().stream()
                 .filter(item -> item.hidden().contains(column)
                         || OutputColumn.exprs(item.columns()).contains(column))
@@ -115,6 +116,7 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
                     "column \"" + (relation.name() == null ? "" : relation.name() + ".") + label
                             + "\" must appear in the GROUP BY clause or be used in an aggregate function");
         }
+        references.groupedByKey().add(table);
         return new Grouping(
                 Stream.concat(keys.stream(), Stream.of(column)).toList(),
                 sets.stream().map(set -> set.set(keys.size())).toList());

@@ -119,7 +119,8 @@ final class SelectAnalyzer {
                 needed.addAll(call.arguments());
             }
         }
-        pipeline.aggregate(grouping.cover(needed, from.row(), select));
+        pipeline.aggregate(
+                grouping.cover(needed, from.row(), select, environment.context().references()));
     }
 
     private void checkLocking(List<LockClause> locks, boolean grouped) {

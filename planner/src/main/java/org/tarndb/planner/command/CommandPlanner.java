@@ -5,7 +5,9 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -24,7 +26,8 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
@@ -32,14 +35,13 @@ import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -60,12 +62,11 @@ public final class CommandPlanner {
     /**
      * Plans a utility statement other than EXPLAIN.
      *
-     * @param schema the schema for unqualified names
      * @return the plan, or null for any other kind of statement
      */
-    public static @Nullable CommandPlan plan(Statement statement, String schema) {
+    public static @Nullable CommandPlan plan(Statement statement) {
         if (statement instanceof CheckTable node) {
-            return checkTable(node, schema);
+            return checkTable(node);
         }
         if (statement instanceof ShowVariable node) {
             return show(node);
@@ -74,7 +75,7 @@ public final class CommandPlanner {
             return setVariable(node);
         }
         if (statement instanceof SetConstraints node) {
-            return setConstraints(node, schema);
+            return setConstraints(node);
         }
         if (statement instanceof Checkpoint) {
             return Command.of("CHECKPOINT", session -> session.database().checkpoint());
@@ -87,7 +88,9 @@ public final class CommandPlanner {
         }
         if (statement instanceof SetSchema node) {
             return Command.of(
-                    "SET SCHEMA", session -> session.setSchema(node.name().text()));
+                    "SET SCHEMA",
+                    session -> session.setVariable(
+                            "search_path", Identifiers.quote(node.name().text()), false));
         }
         return planTransactionControl(statement);
     }
@@ -129,31 +132,31 @@ public final class CommandPlanner {
      * Verifies the latest confirmed version of a table. Returns one row for the table data and one for each index, foreign
      * key and check constraint.
      */
-    private static CommandPlan checkTable(CheckTable node, String schema) {
+    private static CommandPlan checkTable(CheckTable node) {
         return Command.withResult("CHECK TABLE", CHECK_TABLE_COLUMNS, session -> {
             DatabaseVersion version = session.database().confirmedVersion();
-            TableDef table = ObjectNames.require(node.table(), schema, version.catalog());
+            TableDef table = new NameResolver(version.catalog(), session.searchPath()).requireTable(node.table());
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
                 rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});
             }
             for (CheckDef check : table.checks()) {
-                rows.add(verifyCheckConstraint(version, table, check, session.cancellation()));
+                rows.add(verifyCheckConstraint(version, table, check, session.context()));
             }
             return new ListRows(CHECK_TABLE_COLUMNS, rows);
         });
     }
 
     private static @Nullable Object[] verifyCheckConstraint(
-            DatabaseVersion version, TableDef table, CheckDef check, Cancellation cancellation) {
+            DatabaseVersion version, TableDef table, CheckDef check, StatementContext context) {
         CheckCondition condition = CheckCondition.compile(new SqlParser().parseExpression(check.sql()), table);
         TableView view = VersionReadView.of(version).table(table);
         RowCursor rows = view.scan(KeyRange.all(), false);
         String firstViolation = null;
         long violations = 0;
         while (rows.next()) {
-            cancellation.throwIfCancelled();
-            if (!condition.isSatisfiedBy(table.layout(), rows.row())) {
+            context.cancellation().throwIfCancelled();
+            if (!condition.isSatisfiedBy(table.layout(), rows.row(), context)) {
                 violations++;
                 firstViolation = firstViolation == null
                         ? "constraint is violated by row " + table.describeKey(rows.key())
@@ -170,7 +173,7 @@ public final class CommandPlanner {
 
     /** Returns the value of one session variable, or the names and values of all variables. */
     private static CommandPlan show(ShowVariable node) {
-        String name = node.name().toString();
+        String name = node.name().toString().toLowerCase(Locale.ROOT);
         List<ResultColumn> columns =
                 node.isAll() ? List.of(ListRows.text("name"), ListRows.text("value")) : List.of(ListRows.text(name));
         return Command.withResult("SHOW", columns, session -> {
@@ -184,7 +187,7 @@ public final class CommandPlanner {
             String value = session.variable(name);
             if (value == null) {
                 throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint("Available parameters: " + String.join(", ", session.variables()) + ".");
+                        .withHint(Suggestions.didYouMean(name, session.variables()));
             }
             rows.add(new @Nullable Object[] {value});
             return new ListRows(columns, rows);
@@ -193,37 +196,42 @@ public final class CommandPlanner {
 
     private static CommandPlan setVariable(SetVariable node) {
         return Command.of("SET", session -> {
-            String name = node.name().toString();
-            session.setVariable(name, SettingValues.of(name, node.value()));
+            String name = node.name().toString().toLowerCase(Locale.ROOT);
+            session.setVariable(name, SettingValues.ofList(name, node.values()), node.local());
         });
     }
 
     /** Sets when deferrable constraints are checked for the rest of the transaction. */
-    private static CommandPlan setConstraints(SetConstraints node, String schema) {
-        return Command.transactional(
+    private static CommandPlan setConstraints(SetConstraints node) {
+        return Command.of(
                 "SET CONSTRAINTS",
-                scope -> scope.rows()
+                session -> session.write(scope -> scope.rows()
                         .setConstraints(
-                                resolveConstraints(node, schema, scope.view().catalog()), node.deferred()));
+                                resolveConstraints(
+                                        node, new NameResolver(scope.view().catalog(), session.searchPath())),
+                                node.deferred())));
     }
 
-    private static @Nullable List<ForeignKeyDef> resolveConstraints(
-            SetConstraints node, String schema, Catalog catalog) {
+    private static @Nullable List<ForeignKeyDef> resolveConstraints(SetConstraints node, NameResolver names) {
         if (node.names().isEmpty()) {
             return null;
         }
         List<ForeignKeyDef> keys = new ArrayList<>();
         for (QualifiedName name : node.names()) {
-            keys.add(requireDeferrable(ObjectNames.resolve(name, schema), name, catalog));
+            TableName resolved = names.resolveIndex(name);
+            List<TableDef> tables = names.catalog().tables().stream()
+                    .filter(table ->
+                            table.name().schema().equals(resolved.schema()) && table.hasConstraint(resolved.name()))
+                    .toList();
+            if (tables.isEmpty()) {
+                throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
+            }
+            tables.forEach(table -> keys.add(requireDeferrable(resolved, name, table)));
         }
         return keys;
     }
 
-    private static ForeignKeyDef requireDeferrable(TableName name, QualifiedName nameNode, Catalog catalog) {
-        TableDef table = catalog.tableOfConstraint(name);
-        if (table == null) {
-            throw errorAt(nameNode, ErrorCode.UNDEFINED_OBJECT, "constraint \"" + nameNode + "\" does not exist");
-        }
+    private static ForeignKeyDef requireDeferrable(TableName name, QualifiedName nameNode, TableDef table) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.name().equals(name.name()) && key.deferrable()) {
                 return key;

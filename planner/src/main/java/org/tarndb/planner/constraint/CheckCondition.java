@@ -3,6 +3,7 @@ package org.tarndb.planner.constraint;
 import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
@@ -14,9 +15,9 @@ import org.tarndb.storage.type.SqlType;
  * @param expression evaluates {@code condition IS NOT FALSE}
  */
 public record CheckCondition(CompiledRowExpression expression) {
-    /** Compiles a condition over the columns of a table. See {@link RowExpressionBinder#bindCondition}. */
+    /** Compiles a condition over the columns of a table. */
     public static CheckCondition compile(Expression node, TableDef table) {
-        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint").bindCondition(node);
+        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint").bindCheck(node);
         return new CheckCondition(new BoundRowExpression(
                         Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, condition.expr()), condition.columns())
                 .compile());
@@ -28,7 +29,7 @@ public record CheckCondition(CompiledRowExpression expression) {
     }
 
     /** Returns whether the condition is true or unknown for a row. */
-    public boolean isSatisfiedBy(RowLayout layout, byte[] row) {
-        return Boolean.TRUE.equals(expression.evaluate(layout, row));
+    public boolean isSatisfiedBy(RowLayout layout, byte[] row, EvaluationContext context) {
+        return Boolean.TRUE.equals(expression.evaluate(layout, row, context));
     }
 }

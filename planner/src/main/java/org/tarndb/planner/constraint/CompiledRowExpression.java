@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -52,6 +53,11 @@ public final class CompiledRowExpression implements RowExpression {
 
     @Override
     public @Nullable Object evaluate(RowLayout layout, byte[] row) {
+        return evaluate(layout, row, RowEvaluationContext.INSTANCE);
+    }
+
+    /** Evaluates an expression that may depend on the session or the statement. */
+    public @Nullable Object evaluate(RowLayout layout, byte[] row, EvaluationContext context) {
         RowReader reader = layout.reader(row);
         if (isColumn) {
             return reader.get(row, columns[0]);
@@ -62,8 +68,7 @@ public final class CompiledRowExpression implements RowExpression {
             fill(vector, reader, row, columns[i]);
             vectors[i] = vector;
         }
-        return compiled.evaluate(Batch.of(vectors, 1), RowEvaluationContext.INSTANCE)
-                .get(0);
+        return compiled.evaluate(Batch.of(vectors, 1), context).get(0);
     }
 
     private static void fill(ColumnVector vector, RowReader reader, byte[] row, int column) {

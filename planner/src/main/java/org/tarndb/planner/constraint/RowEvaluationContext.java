@@ -8,18 +8,19 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The evaluation context for check constraints and index expressions, which may depend only on the row. Datetime
+ * The evaluation context for index expressions, which may depend only on the row. Datetime
  * conversions use UTC so that all sessions compute the same result.
  */
 public enum RowEvaluationContext implements EvaluationContext {
     INSTANCE;
 
     private static final SessionInfo NO_SESSION =
-            new SessionInfo("", Catalog.DEFAULT_SCHEMA, Catalog.SQL_NAME, ZoneOffset.UTC, TransactionInfo.NONE);
+            new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, TransactionInfo.NONE);
 
     @Override
     public Parameters parameters() {

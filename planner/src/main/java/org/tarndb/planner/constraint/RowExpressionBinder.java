@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 
-/** A binder for deterministic expressions over a single row: check constraints, index keys and index predicates. */
+/** A binder for expressions over a single row: check constraints, index keys and index predicates. */
 public final class RowExpressionBinder {
     private final ExpressionBinder binder;
     private final String description;
@@ -30,7 +30,7 @@ public final class RowExpressionBinder {
         this.description = description;
     }
 
-    /** Binds an expression. Throws INVALID_DEFINITION if it calls a nondeterministic function. */
+    /** Binds an expression. Throws INVALID_OBJECT_DEFINITION if it calls a nondeterministic function. */
     public BoundRowExpression bind(Expression node) {
         Expr expr = binder.bindOperand(node);
         if (Coercer.isUnknown(expr)) {
@@ -45,14 +45,23 @@ public final class RowExpressionBinder {
         return finish(binder.bindCondition(node), node);
     }
 
+    /** Binds the condition of a check constraint, which may call functions such as {@code now()}. */
+    BoundRowExpression bindCheck(Expression node) {
+        return compact(binder.bindCondition(node));
+    }
+
     private BoundRowExpression finish(Expr expr, Expression node) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Call call && call.function().volatility() != Function.Volatility.IMMUTABLE) {
-                throw errorAt(node, ErrorCode.INVALID_DEFINITION, description + " is not deterministic")
+                throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail("Function " + call.function().sqlName()
                                 + " can return different results for the same row.");
             }
         });
+        return compact(expr);
+    }
+
+    private static BoundRowExpression compact(Expr expr) {
         Projection used = new Projection();
         Expr compact = used.defer(expr);
         return new BoundRowExpression(

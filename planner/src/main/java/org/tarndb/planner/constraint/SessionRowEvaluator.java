@@ -32,7 +32,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public RowCheck checkOf(TableDef table) {
-        return checks.of(table);
+        return checks.of(table, context.get());
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -25,10 +26,10 @@ public final class TableChecks {
     }
 
     /** Returns the row validator. The table is passed in rather than stored because it is the weak key of the cache. */
-    RowCheck of(TableDef table) {
+    RowCheck of(TableDef table, EvaluationContext context) {
         return (key, row) -> {
             for (Check check : checks) {
-                if (!check.condition.isSatisfiedBy(table.layout(), row)) {
+                if (!check.condition.isSatisfiedBy(table.layout(), row, context)) {
                     throw violation(table, check, key, row);
                 }
             }
@@ -59,8 +60,8 @@ public final class TableChecks {
                 Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(TableChecks::new);
 
         /** Returns the row validator for a table definition, which is looked up by identity. */
-        public RowCheck of(TableDef table) {
-            return compiled.get(table).of(table);
+        public RowCheck of(TableDef table, EvaluationContext context) {
+            return compiled.get(table).of(table, context);
         }
     }
 }

@@ -35,6 +35,17 @@ public final class PlanRows implements Rows {
         this.operator = operator;
     }
 
+    /** Runs a plan to completion and returns its rows from memory. */
+    public static PlanRows buffered(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        RowBuffer result = new RowBuffer(plan.outputTypes(), context.memory(), "Result");
+        try (Operator rows = plan.open(context)) {
+            for (Batch batch; (batch = rows.next()) != null; ) {
+                result.append(batch);
+            }
+        }
+        return new PlanRows(result.scan(), columns, Cancellation.never());
+    }
+
     @Override
     public List<ResultColumn> columns() {
         return columns;

@@ -23,6 +23,7 @@ public final class FunctionRegistry {
     static final List<FunctionLibrary> LIBRARIES = List.of(
             new CoreOperators(),
             new SystemFunctions(),
+            new CatalogFunctions(),
             new TextFunctions(),
             new PatternFunctions(),
             new MathFunctions(),

@@ -1,14 +1,16 @@
 package org.tarndb.planner.function;
 
 import java.time.ZoneId;
+import org.tarndb.storage.catalog.SearchPath;
 
 /** The session state that SQL functions can read. */
-public record SessionInfo(String user, String schema, String catalog, ZoneId zone, TransactionInfo transactions) {
-    public SessionInfo withSchema(String newSchema) {
-        return new SessionInfo(user, newSchema, catalog, zone, transactions);
+public record SessionInfo(
+        String user, SearchPath searchPath, String catalog, ZoneId zone, TransactionInfo transactions) {
+    public SessionInfo withSearchPath(SearchPath newPath) {
+        return new SessionInfo(user, newPath, catalog, zone, transactions);
     }
 
     public SessionInfo withZone(ZoneId newZone) {
-        return new SessionInfo(user, schema, catalog, newZone, transactions);
+        return new SessionInfo(user, searchPath, catalog, newZone, transactions);
     }
 }

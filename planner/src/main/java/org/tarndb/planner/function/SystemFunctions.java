@@ -113,12 +113,7 @@ final class SystemFunctions implements FunctionLibrary {
                         "User name.",
                         a -> a.context().session().user())
                 .stable();
-        d.scalar(
-                        "current_schema() -> text",
-                        "First schema in the search path.",
-                        a -> a.context().session().schema())
-                .mayReturnNull()
-                .stable();
+
         d.scalar(
                         "current_database current_catalog() -> text",
                         "Catalog name.",

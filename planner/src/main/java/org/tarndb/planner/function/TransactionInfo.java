@@ -43,6 +43,10 @@ public interface TransactionInfo {
         throw noSession();
     }
 
+    default SessionCatalog catalog() {
+        throw noSession();
+    }
+
     default Env env() {
         throw noSession();
     }

@@ -3,12 +3,14 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.api.IndexBuildProgress;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -189,13 +191,23 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public void setSchema(String schema) {
-        session.setSchema(schema);
+    public SearchPath searchPath() {
+        return session.searchPath();
+    }
+
+    @Override
+    public String temporarySchema() {
+        return session.settings().temporarySchema();
+    }
+
+    @Override
+    public void setOnCommit(long tableId, OnCommit action) {
+        session.transaction().setOnCommit(tableId, action);
     }
 
     @Override
     public List<String> variables() {
-        return SessionSettings.NAMES;
+        return session.settings().names();
     }
 
     @Override
@@ -204,8 +216,8 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public void setVariable(String name, @Nullable String value) {
-        session.set(name, value);
+    public void setVariable(String name, @Nullable String value, boolean local) {
+        session.settings().setInTransaction(name, value, local);
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -19,7 +20,7 @@ import org.tarndb.storage.type.SqlType;
  */
 final class DefaultPreparedSql implements PreparedSql {
     private final DefaultSession session;
-    private final ParsedStatement parsed;
+    private ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
     /** The variant last used for parameter values that did not fit the inferred types, or null. */
@@ -56,6 +57,17 @@ final class DefaultPreparedSql implements PreparedSql {
             retypedFor = types;
         }
         return retyped;
+    }
+
+    /** Resolves the statement's names again if the session's search path has changed. */
+    void followSearchPath(Cancellation cancellation) {
+        SearchPath path = session.searchPath();
+        if (!path.equals(parsed.path())) {
+            ParsedStatement reparsed = session.engine().parse(sql(), path);
+            planned = session.prepare(reparsed, cancellation).planned;
+            parsed = reparsed;
+            retyped = null;
+        }
     }
 
     DefaultSession session() {

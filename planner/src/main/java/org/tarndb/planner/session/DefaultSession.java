@@ -10,6 +10,8 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -28,6 +30,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -65,6 +68,7 @@ public final class DefaultSession implements Session {
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
 
+    private @Nullable StatementContext running;
     private boolean closed;
 
     DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
@@ -73,13 +77,13 @@ public final class DefaultSession implements Session {
         this.startupWarnings = startupWarnings;
         this.onClose = onClose;
         this.engine = engine;
-        this.transaction =
-                new SessionTransaction(engine.database(), new SessionRowEvaluator(engine.checks(), this::emptyContext));
+        this.transaction = new SessionTransaction(
+                engine.database(), new SessionRowEvaluator(engine.checks(), this::currentContext));
         this.settings = new SessionSettings(
                 this,
                 new SessionInfo(
                         "tarn",
-                        Catalog.DEFAULT_SCHEMA,
+                        SearchPath.DEFAULT,
                         Catalog.SQL_NAME,
                         ZoneId.systemDefault(),
                         new FunctionServices(this)));
@@ -91,7 +95,7 @@ public final class DefaultSession implements Session {
     public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        ParsedStatement parsed = engine.parse(sql, SearchPath.of(schema()));
+        ParsedStatement parsed = engine.parse(sql, searchPath());
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
             return prepare(parsed, cancellation);
@@ -111,9 +115,9 @@ public final class DefaultSession implements Session {
         }
     }
 
-    /** Creates a context without parameter values, for evaluating expressions outside a statement. */
-    private StatementContext emptyContext() {
-        return context(new Parameters(0), Cancellation.never());
+    /** Returns the context of the running statement, or one without parameter values outside a statement. */
+    private StatementContext currentContext() {
+        return running != null ? running : context(new Parameters(0), Cancellation.never());
     }
 
     @Override
@@ -122,6 +126,10 @@ public final class DefaultSession implements Session {
         cancellation.throwIfCancelled();
         DefaultPreparedSql prepared = requireOwned(statement);
         try {
+            if (transaction.commitsEachStatement()) {
+                settings.endTransaction(true); // Ends a SET LOCAL of the previous statement.
+            }
+            prepared.followSearchPath(cancellation);
             requireParameters(prepared.planned().plan(), parameters);
             long limitNanos = limitNanos(timeoutNanos);
             return limitNanos == 0 || isInstant(prepared)
@@ -173,8 +181,10 @@ public final class DefaultSession implements Session {
         context.setCopyStreams(copyInput, copyOutput);
         Result result = null;
         try {
+            running = context;
             result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
+            running = null;
             if (result == null || result.rows() == null) {
                 context.close();
             }
@@ -262,7 +272,7 @@ public final class DefaultSession implements Session {
             try {
                 requireWritable(implicit);
                 R result = implicit.execute(sql, cancellation, body);
-                implicit.commit();
+                transaction.commit(implicit);
                 return result;
             } catch (TarnException e) {
                 implicit.rollback();
@@ -367,7 +377,9 @@ public final class DefaultSession implements Session {
     @Override
     public void setAutoCommit(boolean autoCommit) {
         requireOpen();
-        transaction.setAutoCommit(autoCommit);
+        if (autoCommit != autoCommit()) {
+            endTransaction(() -> transaction.setAutoCommit(autoCommit));
+        }
     }
 
     @Override
@@ -378,13 +390,24 @@ public final class DefaultSession implements Session {
     @Override
     public void commit() {
         requireOpen();
-        transaction.commit();
+        endTransaction(transaction::commit);
+    }
+
+    private void endTransaction(Runnable commit) {
+        boolean committed = false;
+        try {
+            commit.run();
+            committed = true;
+        } finally {
+            settings.endTransaction(committed);
+        }
     }
 
     @Override
     public void rollback() {
         requireOpen();
         transaction.rollback();
+        settings.endTransaction(false);
     }
 
     @Override
@@ -453,14 +476,25 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public String schema() {
-        return settings.info().schema();
+    public @Nullable String schema() {
+        return searchPath().currentSchema(transaction.latestCatalog());
+    }
+
+    SearchPath searchPath() {
+        return settings.info().searchPath();
+    }
+
+    SessionSettings settings() {
+        return settings;
     }
 
     @Override
     public void setSchema(String schema) {
         requireOpen();
-        settings.setSchema(schema, catalog());
+        if (!Catalog.isSystemSchema(schema)) {
+            new NameResolver(catalog(), searchPath()).requireSchema(schema);
+        }
+        settings.set("search_path", Identifiers.quote(schema));
     }
 
     @Override
@@ -477,6 +511,7 @@ public final class DefaultSession implements Session {
     @Override
     public List<String> schemas() {
         Set<String> names = new TreeSet<>(catalog().schemas());
+        names.removeIf(name -> !searchPath().canAccess(name));
         names.add(TableInfo.SYSTEM_SCHEMA);
         return List.copyOf(names);
     }
@@ -484,9 +519,11 @@ public final class DefaultSession implements Session {
     @Override
     public List<TableInfo> tables(BiPredicate<String, String> filter) {
         ReadView view = view();
-        return view.catalog().tables().stream()
+        return view.catalog().objects().stream()
+                .filter(object -> object.kind() != ObjectKind.TYPE
+                        && searchPath().canAccess(object.name().schema()))
                 .filter(table -> filter.test(table.name().schema(), table.name().name()))
-                .map(table -> TableDescriptions.describeTable(view, table))
+                .map(table -> TableDescriptions.describe(view, table))
                 .toList();
     }
 
@@ -533,6 +570,10 @@ public final class DefaultSession implements Session {
                 stop();
                 engine.removeSession(this);
                 transaction.rollback();
+                String temporarySchema = searchPath().temporarySchema();
+                if (temporarySchema != null) {
+                    engine.database().dropTemporarySchema(temporarySchema);
+                }
             } finally {
                 onClose.run();
             }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
@@ -13,11 +14,18 @@ import org.tarndb.storage.type.DateTimes;
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements TransactionInfo {
     private final DefaultSession session;
+    private final SessionCatalog catalog;
     private @Nullable Random random;
     private long lastMicros;
 
     FunctionServices(DefaultSession session) {
         this.session = session;
+        this.catalog = new DefaultSessionCatalog(session);
+    }
+
+    @Override
+    public SessionCatalog catalog() {
+        return catalog;
     }
 
     @Override
@@ -42,11 +50,11 @@ final class FunctionServices implements TransactionInfo {
 
     @Override
     public @Nullable String set(String name, @Nullable String value, boolean local) {
-        if (local || name.equals("autocommit")) {
+        if (name.equals("autocommit")) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "set_config cannot make this change to \"" + name + "\"");
         }
-        session.set(name, value);
+        session.settings().setInTransaction(name, value, local);
         return setting(name);
     }
 

@@ -1,63 +1,156 @@
 package org.tarndb.planner.session;
 
-import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
-    static final List<String> NAMES = List.of(
-            "autocommit",
-            "schema",
-            "statement_timeout",
-            "time_zone",
-            "transaction_durability",
-            "transaction_isolation",
-            "transaction_read_only");
+    private static final String BOOLEAN = "on|off|true|false|yes|no|1|0";
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,10}) *(ms|s|min|h|d|)");
+    /** The milliseconds in each unit, largest first. */
+    private static final List<Map.Entry<String, Long>> UNITS = List.of(
+            Map.entry("d", 86_400_000L),
+            Map.entry("h", 3_600_000L),
+            Map.entry("min", 60_000L),
+            Map.entry("s", 1000L),
+            Map.entry("ms", 1L));
+
+    private static final int MAX_CUSTOM_PARAMETERS = 10_000;
+
+    /** A parameter whose setter accepts every value that its getter returns. */
+    private record Parameter(String defaultValue, Supplier<String> getter, Consumer<String> setter) {}
 
     private final DefaultSession session;
+    private final SortedMap<String, Parameter> parameters = new TreeMap<>();
+    /** The values of the parameters that the engine stores but does not use. */
+    private final Map<String, String> storedValues = new HashMap<>();
+    /** The values to restore when the transaction rolls back. */
+    private final Map<String, String> afterRollback = new HashMap<>();
+    /** The values that SET LOCAL has hidden. */
+    private final Map<String, String> afterCommit = new HashMap<>();
+
     private SessionInfo info;
     private long timeoutNanos;
 
     SessionSettings(DefaultSession session, SessionInfo info) {
         this.session = session;
         this.info = info;
+        define("search_path", print(SearchPath.DEFAULT), () -> print(info().searchPath()), this::setSearchPath);
+        define("timezone", "LOCAL", this::timeZone, this::setTimeZone);
+        define(
+                "statement_timeout",
+                "0",
+                () -> printDuration(timeoutNanos),
+                text -> timeoutNanos = parseDuration("statement_timeout", text));
+        defineTransactionParameters(session.transaction());
+        defineCompatibilityParameters();
     }
 
-    /** Returns the values behind functions such as CURRENT_SCHEMA. */
+    private void defineTransactionParameters(SessionTransaction transaction) {
+        define(
+                "autocommit",
+                "on",
+                () -> onOff(session.autoCommit()),
+                text -> session.setAutoCommit(parseBoolean("autocommit", text)));
+        define(
+                "lock_timeout",
+                "0",
+                () -> printDuration(transaction.lockTimeoutNanos()),
+                text -> transaction.setLockTimeoutNanos(parseDuration("lock_timeout", text)));
+        define(
+                "transaction_durability",
+                "default",
+                () -> print(transaction.durability()),
+                text -> transaction.setSessionDurability(parse("transaction_durability", text, Durability.values())));
+        for (String prefix : List.of("", "default_")) {
+            define(
+                    prefix + "transaction_isolation",
+                    "read committed",
+                    () -> print(session.isolation()),
+                    text -> session.setIsolation(parse(
+                            "transaction_isolation",
+                            text.replaceAll("(?i)uncommitted", "committed"),
+                            IsolationLevel.values())));
+            define(
+                    prefix + "transaction_read_only",
+                    "default",
+                    () -> onOff(session.readOnly()),
+                    text -> session.setAccessMode(
+                            text.equals("default") ? null : parseBoolean("transaction_read_only", text)));
+        }
+    }
+
+    /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
+    private void defineCompatibilityParameters() {
+        defineStored("application_name", "", ".*");
+        defineStored("bytea_output", "hex", "hex");
+        defineStored("check_function_bodies", "on", BOOLEAN);
+        defineStored("client_encoding", "UTF8", "utf-?8|unicode|sql_ascii");
+        defineStored("client_min_messages", "notice", "debug[1-5]?|log|info|notice|warning|error");
+        defineStored("datestyle", "ISO, MDY", "iso(, *(mdy|ymd))?");
+        defineStored("default_table_access_method", "heap", "heap");
+        defineStored("default_tablespace", "", "|pg_default");
+        defineStored("default_with_oids", "off", "off|false");
+        defineStored("escape_string_warning", "on", BOOLEAN);
+        defineStored("extra_float_digits", "1", "[123]");
+        defineStored("idle_in_transaction_session_timeout", "0", "0");
+        defineStored("intervalstyle", "postgres", "postgres");
+        defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
+        defineStored("row_security", "on", BOOLEAN);
+        defineStored("standard_conforming_strings", "on", "on|true");
+        defineStored("synchronous_commit", "on", BOOLEAN + "|local");
+        defineStored("transaction_timeout", "0", "0");
+        defineStored("work_mem", "4MB", "\\d+ *([kmg]b)?");
+        defineStored("xmloption", "content", "content|document");
+        Map.of("server_encoding", "UTF8", "server_version", "18.0", "server_version_num", "180000")
+                .forEach((name, value) -> define(name, value, () -> value, text -> {
+                    throw new TarnException(
+                            ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
+                }));
+    }
+
+    private void define(String name, String defaultValue, Supplier<String> getter, Consumer<String> setter) {
+        parameters.put(name, new Parameter(defaultValue, getter, setter));
+    }
+
+    private void defineStored(String name, String defaultValue, String supported) {
+        define(name, defaultValue, () -> storedValues.getOrDefault(name, defaultValue), text -> {
+            String value = supported.equals(BOOLEAN) ? onOff(parseBoolean(name, text)) : text;
+            if (!value.matches("(?is)" + supported)) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "value \"" + text + "\" of parameter \"" + name + "\" is not supported");
+            }
+            storedValues.put(name, value);
+        });
+    }
+
+    /** Returns the values behind functions such as CURRENT_USER. */
     SessionInfo info() {
         return info;
-    }
-
-    void setSchema(String schema, Catalog catalog) {
-        if (!catalog.schemas().contains(schema) && !schema.equals(Catalog.INFORMATION_SCHEMA)) {
-            throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + schema + "\" does not exist")
-                    .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
-        }
-        info = info.withSchema(schema);
-    }
-
-    /** Sets the time zone from a zone ID, or to the JVM's default for {@code LOCAL}. */
-    private void setTimeZone(String text) {
-        ZoneId zone;
-        try {
-            zone = text.equalsIgnoreCase("LOCAL")
-                    ? ZoneId.systemDefault()
-                    : ZoneId.of(ZoneId.getAvailableZoneIds().contains(text) ? text : text.toUpperCase(Locale.ROOT));
-        } catch (DateTimeException e) {
-            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "time zone \"" + text + "\" not recognized", e)
-                    .withHint("Use a name such as 'Europe/Paris', an offset such as '+02:00', or LOCAL.");
-        }
-        info = info.withZone(zone);
     }
 
     /** Returns the default statement timeout, or 0 for none. */
@@ -65,106 +158,172 @@ final class SessionSettings {
         return timeoutNanos;
     }
 
-    /** Sets the default statement timeout in milliseconds. Null disables it. */
-    private void setTimeout(@Nullable String text) {
-        if (text == null) {
-            timeoutNanos = 0;
-            return;
-        }
-        long millis;
-        try {
-            millis = Long.parseLong(text.trim());
-        } catch (NumberFormatException e) {
-            throw invalidTimeout(text, e);
-        }
-        if (millis < 0 || millis > TimeUnit.DAYS.toMillis(365)) {
-            throw invalidTimeout(text, null);
-        }
-        timeoutNanos = TimeUnit.MILLISECONDS.toNanos(millis);
-    }
-
-    private static TarnException invalidTimeout(String text, @Nullable Throwable cause) {
-        return new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE,
-                        "invalid value for parameter \"statement_timeout\": \"" + text + "\"",
-                        cause)
-                .withHint("Specify milliseconds, from 0 (no timeout) up to one year.");
-    }
-
-    private long timeoutMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(timeoutNanos);
+    List<String> names() {
+        return List.copyOf(parameters.keySet());
     }
 
     @Nullable
     String get(String name) {
-        return switch (name) {
-            case "autocommit" -> onOff(session.autoCommit());
-            case "schema" -> session.schema();
-            case "statement_timeout" -> Long.toString(timeoutMillis());
-            case "time_zone" -> info().zone().getId();
-            case "transaction_durability" -> session.transaction().durability().name();
-            case "transaction_isolation" -> session.isolation().name().replace('_', ' ');
-            case "transaction_read_only" -> onOff(session.readOnly());
-            default -> null;
-        };
+        Parameter parameter = parameters.get(name);
+        return parameter == null ? null : parameter.getter.get();
     }
 
-    private static String onOff(boolean on) {
-        return on ? "ON" : "OFF";
-    }
-
+    /** Sets a parameter regardless of the transaction. A null value restores the default. */
     void set(String name, @Nullable String value) {
-        switch (name) {
-            case "autocommit" -> session.setAutoCommit(value == null || parseBoolean(name, value));
-            case "schema" -> session.setSchema(value == null ? "public" : value);
-            case "statement_timeout" -> setTimeout(value);
-            case "time_zone" -> setTimeZone(value == null ? "LOCAL" : value);
-            case "transaction_durability" ->
-                session.transaction().setSessionDurability(value == null ? Durability.DEFAULT : parseDurability(value));
-            case "transaction_read_only" -> session.setAccessMode(value == null ? null : parseBoolean(name, value));
-            case "transaction_isolation" ->
-                session.setIsolation(value == null ? IsolationLevel.READ_COMMITTED : parseIsolation(value));
-            default ->
-                throw new TarnException(
-                                ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint("Available parameters: " + String.join(", ", NAMES) + ".");
+        Parameter parameter = require(name);
+        parameter.setter.accept(value == null ? parameter.defaultValue : value);
+        afterRollback.remove(name);
+        afterCommit.remove(name);
+    }
+
+    /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, unless it affects the transaction modes. */
+    void setInTransaction(String name, @Nullable String value, boolean local) {
+        if (name.equals("all") && value == null) {
+            names().stream()
+                    .filter(other -> !isTransactionMode(other) && !other.startsWith("server_"))
+                    .forEach(other -> setInTransaction(other, null, false));
+            return;
+        }
+        if (local && isTransactionMode(name)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "SET LOCAL " + name + " is not supported")
+                    .withHint("Use SET TRANSACTION.");
+        }
+        Parameter parameter = require(name);
+        String before = parameter.getter.get();
+        parameter.setter.accept(value == null ? parameter.defaultValue : value);
+        if (local) {
+            afterCommit.putIfAbsent(name, before);
+        } else {
+            afterCommit.remove(name);
+        }
+        if (!isTransactionMode(name) && !session.transaction().commitsEachStatement()) {
+            afterRollback.putIfAbsent(name, before);
         }
     }
 
-    private static Durability parseDurability(String text) {
-        return switch (text.toUpperCase(Locale.ROOT)) {
-            case "DEFAULT" -> Durability.DEFAULT;
-            case "SYNC" -> Durability.SYNC;
-            case "INTERVAL" -> Durability.INTERVAL;
-            case "OFF" -> Durability.OFF;
-            default ->
-                throw new TarnException(
-                                ErrorCode.INVALID_PARAMETER_VALUE,
-                                "invalid value for parameter \"transaction_durability\": \"" + text + "\"")
-                        .withHint("Available values: default, sync, interval, off.");
-        };
+    private static boolean isTransactionMode(String name) {
+        return name.matches("autocommit|(default_)?transaction_(isolation|read_only|durability)");
     }
 
-    private static IsolationLevel parseIsolation(String text) {
-        return switch (text.toUpperCase(Locale.ROOT).replace('_', ' ')) {
-            case "READ UNCOMMITTED", "READ COMMITTED" -> IsolationLevel.READ_COMMITTED;
-            case "REPEATABLE READ" -> IsolationLevel.REPEATABLE_READ;
-            case "SERIALIZABLE" -> IsolationLevel.SERIALIZABLE;
-            default ->
-                throw new TarnException(
-                                ErrorCode.INVALID_PARAMETER_VALUE,
-                                "invalid value for parameter \"transaction_isolation\": \"" + text + "\"")
-                        .withHint("Available values: serializable, repeatable read, read committed, read uncommitted.");
-        };
+    void endTransaction(boolean committed) {
+        if (!afterCommit.isEmpty() || !afterRollback.isEmpty()) {
+            Map<String, String> restored = new HashMap<>(afterCommit);
+            if (!committed) {
+                restored.putAll(afterRollback);
+            }
+            restored.forEach(this::set);
+            afterRollback.clear();
+        }
     }
 
-    private static boolean parseBoolean(String name, String value) {
-        return switch (value.toUpperCase(Locale.ROOT)) {
-            case "ON", "TRUE", "1" -> true;
-            case "OFF", "FALSE", "0" -> false;
-            default ->
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value");
-        };
+    private Parameter require(String name) {
+        if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
+            defineStored(name, "", ".*");
+        }
+        Parameter parameter = parameters.get(name);
+        if (parameter == null) {
+            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
+                    .withHint(Suggestions.didYouMean(name, parameters.keySet()));
+        }
+        return parameter;
+    }
+
+    private void setSearchPath(String text) {
+        List<String> schemas = Identifiers.split(text, ',');
+        if (schemas == null) {
+            throw invalidValue("search_path", text);
+        }
+        info = info.withSearchPath(new SearchPath(schemas, info.searchPath().temporarySchema()));
+    }
+
+    /** Returns the name of the session's temporary schema, adding it to the search path on first use. */
+    String temporarySchema() {
+        String name = info.searchPath().temporarySchema();
+        if (name == null) {
+            name = session.engine().database().newTemporarySchemaName();
+            info = info.withSearchPath(new SearchPath(info.searchPath().schemas(), name));
+        }
+        return name;
+    }
+
+    /** Sets the time zone, to the JVM's default for {@code LOCAL}. A plain number is in hours east of UTC. */
+    private void setTimeZone(String text) {
+        ZoneId zone;
+        if (text.matches("[+-]?(0?\\d|1[0-5])(\\.\\d+)?")) {
+            zone = ZoneOffset.ofTotalSeconds((int) (Double.parseDouble(text) * 3600));
+        } else {
+            zone = text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : DateTimes.zone(text);
+        }
+        info = info.withZone(zone);
+    }
+
+    /** Returns text that denotes the same zone in SET, where offsets have POSIX signs. */
+    private String timeZone() {
+        ZoneId zone = info.zone();
+        if (zone.equals(ZoneOffset.UTC)) {
+            return "UTC";
+        }
+        return zone.getId().contains(":") && zone.normalized() instanceof ZoneOffset offset
+                ? ZoneOffset.ofTotalSeconds(-offset.getTotalSeconds()).getId()
+                : zone.getId();
+    }
+
+    private static long parseDuration(String name, String text) {
+        Matcher matcher = DURATION.matcher(text.strip());
+        long millis = matcher.matches()
+                ? Long.parseLong(matcher.group(1))
+                        * UNITS.stream()
+                                .filter(unit -> unit.getKey().equals(matcher.group(2)))
+                                .mapToLong(Map.Entry::getValue)
+                                .findFirst()
+                                .orElse(1)
+                : -1;
+        if (millis < 0 || millis > Integer.MAX_VALUE) {
+            throw invalidValue(name, text).withHint("Specify milliseconds or a value such as '5s', up to 24 days.");
+        }
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    private static String printDuration(long nanos) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        return UNITS.stream()
+                .filter(unit -> millis > 0 && millis % unit.getValue() == 0)
+                .map(unit -> millis / unit.getValue() + unit.getKey())
+                .findFirst()
+                .orElse("0");
+    }
+
+    private static String print(SearchPath path) {
+        return path.schemas().stream().map(Identifiers::quote).collect(Collectors.joining(", "));
+    }
+
+    private static String print(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static <E extends Enum<E>> E parse(String name, String text, E[] values) {
+        List<String> choices = Arrays.stream(values).map(SessionSettings::print).toList();
+        int index = choices.indexOf(text.toLowerCase(Locale.ROOT).replace('_', ' '));
+        if (index < 0) {
+            throw invalidValue(name, text).withHint("Available values: " + String.join(", ", choices) + ".");
+        }
+        return values[index];
+    }
+
+    private static String onOff(boolean on) {
+        return on ? "on" : "off";
+    }
+
+    private static boolean parseBoolean(String name, String text) {
+        if (!text.matches("(?i)" + BOOLEAN)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value");
+        }
+        return text.matches("(?i)on|true|yes|1");
+    }
+
+    private static TarnException invalidValue(String name, String text) {
+        return new TarnException(
+                ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for parameter \"" + name + "\": \"" + text + "\"");
     }
 }

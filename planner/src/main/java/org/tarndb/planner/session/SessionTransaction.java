@@ -2,9 +2,14 @@ package org.tarndb.planner.session;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.planner.api.SessionSavepoint;
+import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -52,6 +57,9 @@ final class SessionTransaction {
     private @Nullable TarnException blockFailure;
 
     private int lastSavepointId;
+    private long lockTimeoutNanos;
+    /** The ON COMMIT actions of temporary tables, by table ID. */
+    private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
     SessionTransaction(Database database, RowEvaluator rowEvaluator) {
         this.database = database;
@@ -82,6 +90,28 @@ final class SessionTransaction {
 
     boolean isOpen() {
         return inBlock || open != null;
+    }
+
+    long lockTimeoutNanos() {
+        return lockTimeoutNanos;
+    }
+
+    /** Sets the lock timeout of this and later transactions. Zero selects the database's timeout. */
+    void setLockTimeoutNanos(long nanos) {
+        lockTimeoutNanos = nanos;
+        if (open != null) {
+            open.setLockTimeoutNanos(nanos);
+        }
+    }
+
+    void setOnCommit(long tableId, OnCommit action) {
+        onCommit.put(tableId, action);
+    }
+
+    /** Returns the newest committed catalog with the changes of the running transaction. */
+    Catalog latestCatalog() {
+        Transaction transaction = open != null ? open : implicit;
+        return transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
     }
 
     boolean hasChanges() {
@@ -211,6 +241,7 @@ final class SessionTransaction {
         }
         Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
         Boolean synchronous = nextSynchronous != null ? nextSynchronous : sessionSynchronous;
+        transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setCommitMode(new CommitMode(durability(), synchronous));
         clearNextModes();
         return transaction;
@@ -219,6 +250,7 @@ final class SessionTransaction {
     /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
     Transaction beginRetry(Transaction failed) {
         Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
+        transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setCommitMode(failed.commitMode());
         implicit = transaction;
         return transaction;
@@ -282,8 +314,26 @@ final class SessionTransaction {
             throw abortedError(failure);
         }
         if (transaction != null) {
-            transaction.commit();
+            commit(transaction);
         }
+    }
+
+    /** Runs the ON COMMIT actions and commits. The transaction ends even on failure. */
+    void commit(Transaction transaction) {
+        if (onCommit.isEmpty() || !transaction.hasChanges()) {
+            transaction.commit();
+            return;
+        }
+        try {
+            transaction.execute("COMMIT", Cancellation.never(), scope -> {
+                TableCommands.runOnCommit(onCommit, scope);
+                return true;
+            });
+            transaction.commit();
+        } finally {
+            transaction.rollback();
+        }
+        onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
     }
 
     void rollback() {

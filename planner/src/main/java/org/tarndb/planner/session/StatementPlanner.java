@@ -7,6 +7,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Insert;
@@ -28,8 +29,10 @@ import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.LockingQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -75,13 +78,12 @@ final class StatementPlanner {
             return new ExplainPlan(
                     node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
         }
-        String schema = searchPath.schemas().get(0);
-        StatementPlan command = CommandPlanner.plan(statement, schema);
+        StatementPlan command = CommandPlanner.plan(statement);
         if (command == null) {
-            command = DdlPlanner.plan(statement, schema);
+            command = DdlPlanner.plan(statement);
         }
         if (command == null) {
-            command = SnapshotCommandPlanner.plan(statement, schema);
+            command = SnapshotCommandPlanner.plan(statement);
         }
         if (command != null) {
             return command;
@@ -91,6 +93,10 @@ final class StatementPlanner {
                     node,
                     new NameResolver(view.catalog(), searchPath),
                     query -> plan(query, searchPath, view, parameterTypes, execution));
+        }
+        if (statement instanceof CreateView node) {
+            return new CreateViewPlan(
+                    node, (current, context) -> queryPlanner(searchPath, current, List.of(), context));
         }
         if (statement instanceof CreateTableAs node) {
             return planCreateTableAs(node, searchPath, view, parameterTypes, execution);
@@ -124,8 +130,11 @@ final class StatementPlanner {
     private static StatementPlan planQuery(Query query, QueryPlanner planner) {
         PlannedQuery planned = planner.plan(query);
         List<SqlType> types = planner.context().parameters().toList();
-        return planner.context().locksRows()
-                ? new LockingQueryPlan(planned.plan(), planned.columns(), types)
+        if (planner.context().locksRows()) {
+            return new LockingQueryPlan(planned.plan(), planned.columns(), types);
+        }
+        return planner.context().isStateful()
+                ? new EagerQueryPlan(planned.plan(), planned.columns(), types)
                 : PointQuery.ifPossible(new RowsPlan(planned.plan(), planned.columns(), types));
     }
 
@@ -140,9 +149,8 @@ final class StatementPlanner {
         if (source instanceof LockingPlan) {
             throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", query);
         }
-        return new CreateTableAsPlan(
-                node, searchPath.schemas().get(0), source.parameterTypes(), (currentView, context) ->
-                        (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
+        return new CreateTableAsPlan(node, source.parameterTypes(), (currentView, context) ->
+                (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
     }
 
     private static void rejectUnsupported(Statement statement) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -13,23 +14,38 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.view.ReadView;
 
 /** Factory methods that resolve the IDs and ordinals of catalog entries into {@link TableInfo}. */
 final class TableDescriptions {
     private TableDescriptions() {}
 
-    static TableInfo describeTable(ReadView view, TableDef table) {
+    static TableInfo describe(ReadView view, SchemaObject object) {
+        TableName name = object.name();
+        String type = (name.isTemporary() ? "TEMPORARY " : "") + object.kind();
+        String comment = view.catalog().comment(ObjectAddress.of(object));
+        List<TableInfo.Column> columns = object.columns().stream()
+                .map(column ->
+                        describeColumn(column, view.catalog().comment(ObjectAddress.column(object, column.name()))))
+                .toList();
+        if (!(object instanceof TableDef table)) {
+            return new TableInfo(name.schema(), name.name(), type, comment, columns, List.of(), List.of(), () -> 0);
+        }
         List<TableInfo.Index> indexes = new ArrayList<>();
         if (table.hasPrimaryKey()) {
             indexes.add(describePrimaryKey(table));
         }
         table.indexes().stream().filter(IndexDef::isPublic).forEach(index -> indexes.add(describeIndex(table, index)));
         return new TableInfo(
-                table.name().schema(),
-                table.name().name(),
-                table.columns().stream().map(TableDescriptions::describeColumn).toList(),
+                name.schema(),
+                name.name(),
+                type,
+                comment,
+                columns,
                 indexes,
                 table.foreignKeys().stream()
                         .filter(ForeignKeyDef::isPublic)
@@ -51,20 +67,29 @@ final class TableDescriptions {
             String name = (String) names.getObject(0);
             List<TableInfo.Column> columns =
                     session.prepare("SELECT * FROM information_schema." + name).columns().stream()
-                            .map(column -> new TableInfo.Column(column.name(), column.type(), column.nullable(), null))
+                            .map(column -> new TableInfo.Column(
+                                    column.name(), column.type(), column.nullable(), null, false, false, null))
                             .toList();
-            views.add(new TableInfo(TableInfo.SYSTEM_SCHEMA, name, columns, List.of(), List.of(), () -> 0));
+            views.add(
+                    new TableInfo(TableInfo.SYSTEM_SCHEMA, name, "VIEW", null, columns, List.of(), List.of(), () -> 0));
         }
         return views;
     }
 
-    private static TableInfo.Column describeColumn(ColumnDef column) {
-        return new TableInfo.Column(column.name(), column.type(), column.nullable(), column.defaultSql());
+    private static TableInfo.Column describeColumn(ColumnDef column, @Nullable String comment) {
+        return new TableInfo.Column(
+                column.name(),
+                column.type(),
+                column.nullable(),
+                column.isGenerated() ? column.defaultSql() : column.displayedDefault(),
+                column.isAutoIncrement(),
+                column.isGenerated(),
+                comment);
     }
 
     private static TableInfo.KeyPart describeKeyColumn(TableDef table, int ordinal, boolean descending) {
         ColumnDef column = table.columns().get(ordinal);
-        return new TableInfo.KeyPart(column.name(), describeColumn(column), descending);
+        return new TableInfo.KeyPart(column.name(), describeColumn(column, null), descending);
     }
 
     private static TableInfo.Index describePrimaryKey(TableDef table) {

@@ -63,7 +63,7 @@ final class ConstraintViews {
         columns.addAll(List.of(rest));
         return new VirtualTable(name, columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
-            for (TableDef table : context.view().catalog().tables()) {
+            for (TableDef table : InformationSchema.objects(context, TableDef.class)) {
                 source.add(table, context, rows);
             }
             return rows;

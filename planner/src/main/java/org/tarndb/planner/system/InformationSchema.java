@@ -5,6 +5,7 @@ import static org.tarndb.storage.type.SqlType.INTEGER;
 import static org.tarndb.storage.type.SqlType.VARCHAR;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,11 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -45,6 +50,8 @@ public final class InformationSchema {
         addSchemataView();
         addTablesView();
         addColumnsView();
+        addViewsView();
+        addSequencesView();
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
         addIndexesView();
         addIndexColumnsView();
@@ -85,6 +92,14 @@ public final class InformationSchema {
         return context.view().catalog();
     }
 
+    /** Returns the objects of one class, without the temporary objects of other sessions. */
+    static <T extends SchemaObject> List<T> objects(ExecutionContext context, Class<T> type) {
+        return catalog(context).objects(type).stream()
+                .filter(object ->
+                        context.session().searchPath().canAccess(object.name().schema()))
+                .toList();
+    }
+
     private static String database(ExecutionContext context) {
         return context.session().catalog();
     }
@@ -97,7 +112,9 @@ public final class InformationSchema {
         add("schemata", List.of(text("catalog_name"), text("schema_name")), (context, rows) -> {
             rows.add(row(database(context), Catalog.INFORMATION_SCHEMA));
             for (String schema : catalog(context).schemas()) {
-                rows.add(row(database(context), schema));
+                if (context.session().searchPath().canAccess(schema)) {
+                    rows.add(row(database(context), schema));
+                }
             }
         });
     }
@@ -106,14 +123,77 @@ public final class InformationSchema {
         List<Column> columns =
                 List.of(text("table_catalog"), text("table_schema"), text("table_name"), text("table_type"));
         add("tables", columns, (context, rows) -> {
-            for (TableDef table : catalog(context).tables()) {
+            for (TableDef table : objects(context, TableDef.class)) {
                 rows.add(row(
-                        database(context), table.name().schema(), table.name().name(), "BASE TABLE"));
+                        database(context),
+                        table.name().schema(),
+                        table.name().name(),
+                        table.name().isTemporary() ? "LOCAL TEMPORARY" : "BASE TABLE"));
+            }
+            for (ViewDef view : objects(context, ViewDef.class)) {
+                rows.add(
+                        row(database(context), view.name().schema(), view.name().name(), "VIEW"));
             }
             for (String name : tables.keySet()) {
                 rows.add(row(database(context), Catalog.INFORMATION_SCHEMA, name, "VIEW"));
             }
         });
+    }
+
+    private void addViewsView() {
+        List<Column> columns = List.of(
+                text("table_catalog"),
+                text("table_schema"),
+                text("table_name"),
+                text("view_definition"),
+                text("check_option"),
+                text("is_updatable"),
+                text("is_insertable_into"));
+        add("views", columns, (context, rows) -> {
+            for (ViewDef view : objects(context, ViewDef.class)) {
+                rows.add(
+                        row(database(context), view.name().schema(), view.name().name(), view.sql(), "NONE", NO, NO));
+            }
+        });
+    }
+
+    private void addSequencesView() {
+        List<Column> columns = List.of(
+                text("sequence_catalog"),
+                text("sequence_schema"),
+                text("sequence_name"),
+                text("data_type"),
+                text("start_value"),
+                text("increment"),
+                text("maximum_value"),
+                text("minimum_value"),
+                text("cycle_option"));
+        add("sequences", columns, (context, rows) -> {
+            for (SequenceDef sequence : objects(context, SequenceDef.class)) {
+                if (!sequence.isIdentityIn(catalog(context))) {
+                    rows.add(withOptions(
+                            sequence,
+                            database(context),
+                            sequence.name().schema(),
+                            sequence.name().name(),
+                            sequence.options().type().toString()));
+                }
+            }
+        });
+    }
+
+    /** Creates a row that ends with a sequence's start, increment, maximum, minimum and cycle option. */
+    private static @Nullable Object[] withOptions(@Nullable SequenceDef sequence, @Nullable Object... values) {
+        @Nullable Object[] row = Arrays.copyOf(values, values.length + 5);
+        if (sequence != null) {
+            SequenceOptions options = sequence.options();
+            int column = values.length;
+            for (long value : List.of(options.start(), options.increment(), options.max(), options.min())) {
+                row[column++] = Long.toString(value);
+            }
+        }
+        row[row.length - 1] = yesNo(sequence != null && sequence.options().cycle());
+        return row;
     }
 
     private void addColumnsView() {
@@ -132,9 +212,18 @@ public final class InformationSchema {
                 number("numeric_scale"),
                 number("datetime_precision"),
                 text("udt_schema"),
-                text("udt_name"));
+                text("udt_name"),
+                text("is_generated"),
+                text("generation_expression"),
+                text("is_identity"),
+                text("identity_generation"),
+                text("identity_start"),
+                text("identity_increment"),
+                text("identity_maximum"),
+                text("identity_minimum"),
+                text("identity_cycle"));
         add("columns", columns, (context, rows) -> {
-            for (TableDef table : catalog(context).tables()) {
+            for (SchemaObject table : objects(context, SchemaObject.class)) {
                 for (int i = 0; i < table.columns().size(); i++) {
                     rows.add(columnRow(context, table, i));
                 }
@@ -142,7 +231,7 @@ public final class InformationSchema {
         });
     }
 
-    private static @Nullable Object[] columnRow(ExecutionContext context, TableDef table, int ordinal) {
+    private static @Nullable Object[] columnRow(ExecutionContext context, SchemaObject table, int ordinal) {
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
         TypeKind kind = type.kind();
@@ -150,13 +239,15 @@ public final class InformationSchema {
 
         boolean decimal = kind == TypeKind.DECIMAL;
         Long precision = type.precision() == SqlType.UNSPECIFIED ? null : Long.valueOf(type.precision());
-        return row(
+        String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
+        return withOptions(
+                column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,
                 database(context),
                 table.name().schema(),
                 table.name().name(),
                 column.name(),
                 (long) ordinal + 1,
-                column.defaultSql(),
+                column.displayedDefault(),
                 yesNo(column.nullable()),
                 kind.sqlName(),
                 sized ? precision : null,
@@ -167,7 +258,11 @@ public final class InformationSchema {
                 type.baseType().kind() == TypeKind.ENUM
                         ? type.baseType().enumDef().schema()
                         : Catalog.PG_CATALOG,
-                type.shortName());
+                type.shortName(),
+                column.isGenerated() ? "ALWAYS" : "NEVER",
+                column.isGenerated() ? column.defaultSql() : null,
+                yesNo(column.isIdentity()),
+                column.isIdentity() ? identity : null);
     }
 
     private static @Nullable Long binaryPrecision(TypeKind kind) {
@@ -200,7 +295,7 @@ public final class InformationSchema {
                 text("nulls_distinct"),
                 text("filter_condition"));
         add("indexes", columns, (context, rows) -> {
-            for (TableDef table : catalog(context).tables()) {
+            for (TableDef table : objects(context, TableDef.class)) {
                 if (table.hasPrimaryKey()) {
                     rows.add(indexRow(
                             context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "PUBLIC"));
@@ -250,7 +345,7 @@ public final class InformationSchema {
                 text("expression"),
                 text("is_included"));
         add("index_columns", columns, (context, rows) -> {
-            for (TableDef table : catalog(context).tables()) {
+            for (TableDef table : objects(context, TableDef.class)) {
                 List<IndexColumn> key = table.primaryKey().stream()
                         .map(ordinal -> new IndexColumn(ordinal, false, false))
                         .toList();

@@ -31,7 +31,6 @@ import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.session.DefaultSession;
 import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.planner.system.InformationSchema;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
@@ -117,7 +116,7 @@ final class PlannerFixture implements AutoCloseable {
                 Cancellation.never(),
                 Instant.parse("2024-02-29T12:00:00Z"),
                 MemoryBudget.ofDefault(),
-                new SessionInfo("TESTER", Catalog.DEFAULT_SCHEMA, "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
                 Entropy.system(),
                 VersionResolver.CURRENT);
         List<List<@Nullable Object>> result = new ArrayList<>();

@@ -13,6 +13,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.TransactionInfo;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.view.ReadView;
@@ -55,7 +56,7 @@ public final class PlanRunner {
                 cancellation,
                 Instant.EPOCH,
                 new MemoryBudget(memoryBytes),
-                new SessionInfo("USER", "public", "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
                 new Random(1)::nextLong,
                 VersionResolver.CURRENT);
     }

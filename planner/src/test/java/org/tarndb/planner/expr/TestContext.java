@@ -8,6 +8,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
 
 /** An evaluation context with a fixed time, time zone and random seed. */
@@ -38,7 +39,7 @@ final class TestContext implements EvaluationContext {
 
     @Override
     public SessionInfo session() {
-        return new SessionInfo("ALICE", "PUBLIC", "TEST", ZONE, TransactionInfo.NONE);
+        return new SessionInfo("ALICE", SearchPath.DEFAULT, "TEST", ZONE, TransactionInfo.NONE);
     }
 
     @Override

@@ -61,7 +61,7 @@ class DdlTest {
         client.run("SET SCHEMA s");
         client.run("INSERT INTO t VALUES (1)");
         assertEquals("[[1]]", client.text("SELECT * FROM s.t"));
-        client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "DROP SCHEMA s");
+        client.fails(ErrorCode.DEPENDENT_OBJECTS, "DROP SCHEMA s");
         client.run("SET SCHEMA public");
         client.run("DROP SCHEMA s CASCADE");
         client.fails(ErrorCode.UNDEFINED_TABLE, "SELECT * FROM s.t");
@@ -122,7 +122,7 @@ class DdlTest {
         assertEquals("[]", client.text("SELECT x, y FROM v"));
         client.fails(ErrorCode.DUPLICATE_TABLE, "CREATE TABLE u AS SELECT * FROM t");
         client.fails(ErrorCode.DUPLICATE_COLUMN, "CREATE TABLE w AS SELECT a AS n, b AS n FROM t");
-        client.fails(ErrorCode.INVALID_DEFINITION, "CREATE TABLE w (x) AS SELECT * FROM t");
+        client.fails(ErrorCode.SYNTAX_ERROR, "CREATE TABLE w (x, y, z, extra) AS SELECT * FROM t");
     }
 
     @Test
@@ -162,21 +162,21 @@ class DdlTest {
 
     @Test
     void showsAndSetsVariables() {
-        assertEquals("ON", client.value("SHOW AUTOCOMMIT"));
+        assertEquals("on", client.value("SHOW AUTOCOMMIT"));
         client.run("SET statement_timeout = 1500");
-        assertEquals("1500", client.value("SHOW statement_timeout"));
+        assertEquals("1500ms", client.value("SHOW statement_timeout"));
         client.run("SET statement_timeout = DEFAULT");
         assertEquals("0", client.value("SHOW statement_timeout"));
         client.run("SET TIME ZONE 'Europe/Paris'");
-        assertEquals("Europe/Paris", client.value("SHOW TIME_ZONE"));
-        assertEquals("public", client.value("SHOW SCHEMA"));
+        assertEquals("Europe/Paris", client.value("SHOW TIMEZONE"));
+        assertEquals("public", client.value("SELECT current_schema"));
     }
 
     @Test
     void showAllListsEveryVariable() {
         client.run("SET statement_timeout = 1500");
         List<List<@Nullable Object>> all = client.rows("SHOW ALL");
-        assertTrue(all.contains(List.of("statement_timeout", "1500")), all::toString);
+        assertTrue(all.contains(List.of("statement_timeout", "1500ms")), all::toString);
         for (List<@Nullable Object> variable : all) {
             assertEquals(variable.get(1), client.value("SHOW " + variable.get(0)));
         }

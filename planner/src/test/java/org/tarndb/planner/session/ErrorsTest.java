@@ -78,14 +78,13 @@ class ErrorsTest {
                 "CREATE INDEX i ON nowhere (a); 42P01",
                 "CREATE INDEX i ON t (nothing); 42703",
                 "CREATE INDEX i ON t (id, id); 42701",
-                "CREATE INDEX t_u_key ON t (n); 42710",
+                "CREATE INDEX t_u_key ON t (n); 42P07",
                 "DROP INDEX nowhere; 42704",
-                "DROP INDEX t_u_key; 55000",
-                "CREATE SCHEMA public; 42710",
+                "DROP INDEX t_u_key; 2BP01",
+                "CREATE SCHEMA public; 42P06",
                 "DROP SCHEMA nowhere; 3F000",
-                "DROP SCHEMA public; 55006",
+                "DROP SCHEMA public; 2BP01",
                 "CHECK TABLE nowhere; 42P01",
-                "SET SCHEMA nowhere; 3F000",
                 "SET nothing = 1; 42704",
                 "SHOW nothing; 42704",
                 "SET statement_timeout = 'soon'; 22023",
@@ -114,7 +113,7 @@ class ErrorsTest {
                 "UPDATE t SET n = 1 WHERE id = 1 RETURNING id; RETURNING",
                 "DELETE FROM t WHERE id = 1 RETURNING id; RETURNING",
                 "MERGE INTO t USING t AS s ON t.id = s.id WHEN MATCHED THEN DELETE; MERGE",
-                "CREATE TABLE x (a INT REFERENCES t MATCH FULL); MATCH FULL",
+                "CREATE TABLE x (a INT REFERENCES t MATCH PARTIAL); MATCH PARTIAL",
             })
     void namesUnsupportedFeature(String sql, String feature) {
         TarnException e = client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, sql);

@@ -81,7 +81,7 @@ class OnlineConstraintsTest {
         Call<Long> adding = startBlocked(add);
         assertEquals("[[t_pkey, PRIMARY KEY]]", constraints());
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
-        client.fails(ErrorCode.DUPLICATE_OBJECT, add);
+        client.fails(type.equals("UNIQUE") ? ErrorCode.DUPLICATE_TABLE : ErrorCode.DUPLICATE_OBJECT, add);
         client.fails(ErrorCode.DUPLICATE_OBJECT, "ALTER TABLE t ADD CONSTRAINT c CHECK (v > 0)");
         runBuild();
         adding.result();
@@ -254,8 +254,8 @@ class OnlineConstraintsTest {
         client.run("ALTER TABLE t RENAME CONSTRAINT t_pkey TO pk");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER INDEX i RENAME TO k");
         client.run("ALTER INDEX IF EXISTS i RENAME TO k");
-        client.fails(ErrorCode.DUPLICATE_OBJECT, "ALTER INDEX j RENAME TO d");
-        client.fails(ErrorCode.DUPLICATE_OBJECT, "ALTER TABLE t RENAME CONSTRAINT d TO pk");
+        client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER INDEX j RENAME TO d");
+        client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER TABLE t RENAME CONSTRAINT d TO pk");
         client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER TABLE t RENAME CONSTRAINT nothing TO e");
         client.run("ALTER INDEX d PAUSE BUILD");
         client.run("ALTER INDEX d RESUME BUILD");
@@ -405,6 +405,6 @@ class OnlineConstraintsTest {
         client.fails(ErrorCode.DEPENDENT_OBJECTS, "ALTER TABLE p DROP COLUMN id");
         runBuild();
         assertEquals(BuildPhase.DONE, phase());
-        client.fails(ErrorCode.DEPENDENT_OBJECTS, "TRUNCATE p");
+        client.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "TRUNCATE p");
     }
 }

@@ -89,8 +89,8 @@ class OnlineIndexTest {
     void nowaitReturnsImmediatelyAndIfNotExistsWaits() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
         assertFalse(requireIndex().isPublic());
-        client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE INDEX i ON t (v) ONLINE");
-        client.fails(ErrorCode.DUPLICATE_OBJECT, "CREATE INDEX i ON t (v)");
+        client.fails(ErrorCode.DUPLICATE_TABLE, "CREATE INDEX i ON t (v) ONLINE");
+        client.fails(ErrorCode.DUPLICATE_TABLE, "CREATE INDEX i ON t (v)");
         Call<Long> again = other.call(() -> otherClient.run("CREATE INDEX IF NOT EXISTS i ON t (v) ONLINE"));
         assertTrue(again.isBlocked());
         runBuild();

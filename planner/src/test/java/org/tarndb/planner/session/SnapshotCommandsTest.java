@@ -108,7 +108,7 @@ class SnapshotCommandsTest {
                 client.fails(ErrorCode.WRONG_OBJECT_TYPE, "PUBLISH TABLE information_schema.tables TO '" + uri + "'");
         assertMessageContains("information_schema", e);
         client.fails(ErrorCode.UNDEFINED_TABLE, "PUBLISH TABLE t, missing TO '" + uri + "'");
-        client.fails(ErrorCode.UNDEFINED_SCHEMA, "PUBLISH TABLE s.t TO '" + uri + "'");
+        client.fails(ErrorCode.UNDEFINED_TABLE, "PUBLISH TABLE s.t TO '" + uri + "'");
         client.run("CREATE SCHEMA s");
         client.run("CREATE TABLE s.t (a INT)");
         e = client.fails(ErrorCode.INVALID_PARAMETER_VALUE, "PUBLISH TABLE t, s.t TO '" + uri + "'");
@@ -164,7 +164,7 @@ class SnapshotCommandsTest {
         MemorySnapshots.at(uri).add(time, List.of(), List.of(), 7);
         client.run("CREATE TAG monday ON '" + uri + "' VERSION 1");
         client.run("CREATE TAG \"Tuesday\" ON '" + uri + "' VERSION 1");
-        client.run("SET TIME ZONE '+02:00'");
+        client.run("SET TIME ZONE 2");
         List<List<@Nullable Object>> rows = client.rows("SHOW SNAPSHOTS FROM '" + uri + "'");
         long csn = db.database().confirmedVersion().csn();
         assertEquals(List.of(1L, csn, "publication-1", 1L, 2L, 100L, "monday, Tuesday"), without(rows.get(0), 1));

@@ -313,9 +313,9 @@ class SnapshotTableTest {
     @Test
     void interpretsTimestampInSessionZone() {
         add(row(4, "four", 4L));
-        client.run("SET TIME ZONE '+00:00'");
+        client.run("SET TIME ZONE 0");
         assertEquals("[[4]]", idsOf("TIMESTAMP '2024-01-01 01:30:00'"));
-        client.run("SET TIME ZONE '+01:00'");
+        client.run("SET TIME ZONE 1");
         assertEquals("[[1], [2], [3]]", idsOf("TIMESTAMP '2024-01-01 01:30:00'"));
     }
 

@@ -102,17 +102,17 @@ class TransactionDurabilityTest {
     @Test
     void sessionDurabilityAppliesToEveryTransaction() {
         try (SimulatedDatabase db = SimulatedDatabase.create(SyncPolicy.SYNC)) {
-            assertEquals("[[DEFAULT]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
+            assertEquals("[[default]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             db.client.run("SET SESSION CHARACTERISTICS AS TRANSACTION DURABILITY OFF");
-            assertEquals("[[OFF]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
+            assertEquals("[[off]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             long forces = db.forces();
             db.insert(1);
             db.insert(2);
             assertEquals(forces, db.forces());
             db.client.run("SET TRANSACTION DURABILITY INTERVAL");
-            assertEquals("[[INTERVAL]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
+            assertEquals("[[interval]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             db.insert(3);
-            assertEquals("[[OFF]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
+            assertEquals("[[off]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             db.client.run("SET TRANSACTION_DURABILITY = DEFAULT");
             db.insert(4);
             for (long seed = 0; seed < 5; seed++) {
@@ -130,7 +130,7 @@ class TransactionDurabilityTest {
             db.insert(1);
             db.client.fails(ErrorCode.ACTIVE_TRANSACTION, "SET TRANSACTION DURABILITY SYNC");
             db.client.fails(ErrorCode.ACTIVE_TRANSACTION, "SET TRANSACTION_DURABILITY = 'SYNC'");
-            assertEquals("[[OFF]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
+            assertEquals("[[off]]", db.client.text("SHOW TRANSACTION_DURABILITY"));
             db.client.run("ROLLBACK");
             db.client.fails(ErrorCode.SYNTAX_ERROR, "SET TRANSACTION DURABILITY OFF DURABILITY SYNC");
         }

@@ -216,7 +216,7 @@ class TransactionsTest {
         a.run("COMMIT");
         assertFalse(a.session().readOnly());
         a.run("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ");
-        assertEquals("REPEATABLE READ", a.value("SHOW TRANSACTION_ISOLATION"));
+        assertEquals("repeatable read", a.value("SHOW TRANSACTION_ISOLATION"));
     }
 
     @Test

@@ -3,9 +3,11 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,10 +34,14 @@ public final class Catalog {
     private final Map<Long, SchemaObject> objectsById;
     private final Map<TableName, SchemaObject> objectsByName;
     private final Map<TableName, IndexDef> indexesByName;
+    /** The names of primary keys and of indexes other than those created for foreign keys. */
+    private final Set<TableName> keyNames = new HashSet<>();
+
     private final Map<TableName, TableDef> tablesByConstraint;
     /** Incoming foreign keys by ID of the referenced table. */
     private final Map<Long, List<ForeignKeyReference>> references;
 
+    private final boolean hasTemporarySchemas;
     private final long lastObjectId;
     private final SortedMap<String, String> properties;
     private final SortedMap<String, PublicationDef> publications;
@@ -53,6 +59,7 @@ public final class Catalog {
         this.schemas = Collections.unmodifiableSortedSet(schemas);
         this.objectsById = Collections.unmodifiableMap(objectsById);
         this.tablesById = new LinkedHashMap<>();
+        this.hasTemporarySchemas = schemas.stream().anyMatch(SearchPath::isTemporary);
         this.lastObjectId = lastObjectId;
         this.objectsByName = new LinkedHashMap<>();
         this.indexesByName = new LinkedHashMap<>();
@@ -78,12 +85,19 @@ public final class Catalog {
         tablesById.put(table.id(), table);
         if (table.hasPrimaryKey()) {
             tablesByConstraint.put(new TableName(schema, table.primaryKeyName()), table);
+            keyNames.add(new TableName(schema, table.primaryKeyName()));
         }
         for (IndexDef index : table.indexes()) {
             if (index.isReplacement()) {
                 continue;
             }
-            indexesByName.put(new TableName(schema, index.name()), index);
+            TableName name = new TableName(schema, index.name());
+            if (index.isOwnedByForeignKey()) {
+                indexesByName.putIfAbsent(name, index);
+            } else {
+                indexesByName.put(name, index);
+                keyNames.add(name);
+            }
             if (index.isUniqueConstraint()) {
                 tablesByConstraint.put(new TableName(schema, index.name()), table);
             }
@@ -170,12 +184,21 @@ public final class Catalog {
         return new Catalog(schemas, objectsById, lastObjectId, properties, publications, changed);
     }
 
-    /** Looks up an index by name. Index names are unique within a schema. */
+    /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
+    public boolean isNameInUse(TableName name) {
+        return objectsByName.containsKey(name) || keyNames.contains(name);
+    }
+
+    public boolean hasTemporarySchemas() {
+        return hasTemporarySchemas;
+    }
+
+    /** Looks up an index. One that was created for a foreign key is found only if no other index has its name. */
     public @Nullable IndexDef index(TableName name) {
         return indexesByName.get(name);
     }
 
-    /** Returns the table that owns the named constraint. Constraint names are unique within a schema. */
+    /** Returns one of the tables that have a constraint with the name, or null. */
     public @Nullable TableDef tableOfConstraint(TableName name) {
         return tablesByConstraint.get(name);
     }

@@ -3,7 +3,7 @@ package org.tarndb.storage.catalog;
 /**
  * A CHECK constraint. A row satisfies it unless the condition is FALSE (ISO/IEC 9075-2, subclause 4.17).
  *
- * @param name the constraint name, unique within the schema
+ * @param name the constraint name, unique within the table
  * @param sql the condition as SQL text
  */
 public record CheckDef(String name, String sql) {}

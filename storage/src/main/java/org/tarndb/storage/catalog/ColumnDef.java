@@ -49,6 +49,18 @@ public record ColumnDef(
         return new ColumnDef(name, type, nullable, defaultSql, newGeneration);
     }
 
+    /** Returns whether the default is the next value of a sequence. */
+    public boolean isAutoIncrement() {
+        return defaultSql != null && defaultSql.startsWith("nextval(");
+    }
+
+    /** Returns the DEFAULT clause as PostgreSQL displays it, or null for an identity or generated column. */
+    public @Nullable String displayedDefault() {
+        return defaultSql == null || generation != Generation.NONE
+                ? null
+                : defaultSql.replaceFirst("^nextval\\('(?:public\\.)?([^']*)'\\)$", "nextval('$1'::regclass)");
+    }
+
     public boolean isIdentity() {
         return generation == Generation.IDENTITY_ALWAYS || generation == Generation.IDENTITY_BY_DEFAULT;
     }

@@ -6,7 +6,7 @@ import java.util.List;
  * A FOREIGN KEY constraint with MATCH SIMPLE semantics: rows with a NULL referencing column are not checked.
  *
  * @param id the object ID, which is never reused
- * @param name the constraint name, unique within the schema
+ * @param name the constraint name, unique within the table
  * @param columns the ordinals of the referencing columns, in the order of the referenced key
  * @param referencedIndexId the ID of the referenced unique index, or {@link #PRIMARY_KEY}
  * @param initiallyDeferred whether the constraint is deferred when a transaction starts; requires {@code deferrable}
@@ -60,18 +60,22 @@ public record ForeignKeyDef(
     }
 
     ForeignKeyDef withColumns(List<Integer> ordinals) {
-        return with(name, ordinals, state);
+        return with(name, ordinals, supportingIndexId, state);
     }
 
     public ForeignKeyDef withName(String changed) {
-        return with(changed, columns, state);
+        return with(changed, columns, supportingIndexId, state);
+    }
+
+    public ForeignKeyDef withSupportingIndex(long indexId) {
+        return with(name, columns, indexId, state);
     }
 
     public ForeignKeyDef withState(ForeignKeyState changed) {
-        return with(name, columns, changed);
+        return with(name, columns, supportingIndexId, changed);
     }
 
-    private ForeignKeyDef with(String newName, List<Integer> newColumns, ForeignKeyState newState) {
+    private ForeignKeyDef with(String newName, List<Integer> newColumns, long newIndexId, ForeignKeyState newState) {
         return new ForeignKeyDef(
                 id,
                 newName,
@@ -82,7 +86,7 @@ public record ForeignKeyDef(
                 onUpdate,
                 deferrable,
                 initiallyDeferred,
-                supportingIndexId,
+                newIndexId,
                 newState);
     }
 

@@ -90,6 +90,11 @@ public record IndexDef(
         return unique() && constraint;
     }
 
+    /** Returns whether the index was created for a foreign key and is dropped with it. */
+    public boolean isOwnedByForeignKey() {
+        return constraint && !unique();
+    }
+
     public boolean isPublic() {
         return state == IndexState.PUBLIC;
     }

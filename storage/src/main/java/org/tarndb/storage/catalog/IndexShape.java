@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,14 @@ public record IndexShape(
     /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
         return predicate != null || columns.stream().anyMatch(IndexColumn::isExpression);
+    }
+
+    /** Returns the SQL text of the key expressions and the predicate. */
+    public List<String> expressions() {
+        return Stream.concat(
+                        columns.stream().flatMap(column -> Stream.ofNullable(column.expression())),
+                        Stream.ofNullable(predicate))
+                .toList();
     }
 
     /** Returns a copy with the key expressions and the predicate rewritten, as needed after a column is renamed. */

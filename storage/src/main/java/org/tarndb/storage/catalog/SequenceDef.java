@@ -22,6 +22,16 @@ public record SequenceDef(
         return ObjectKind.SEQUENCE;
     }
 
+    /** Returns whether the sequence belongs to an identity column. */
+    public boolean isIdentityIn(Catalog catalog) {
+        if (owner == null) {
+            return false;
+        }
+        TableDef table = catalog.table(owner.id());
+        return table != null
+                && table.columns().get(table.ordinalOf(owner.name())).isIdentity();
+    }
+
     public SequenceDef withName(TableName newName) {
         return new SequenceDef(id, newName, options, owner, counterId, initialValue);
     }

@@ -284,8 +284,11 @@ public final class TableDef implements SchemaObject {
                 .build();
     }
 
+    /** Returns a copy with the check added, replacing any with the same name. */
     TableDef withCheck(CheckDef check) {
-        return toBuilder().checks(with(checks, check)).build();
+        return toBuilder()
+                .checks(with(without(checks, old -> old.name().equals(check.name())), check))
+                .build();
     }
 
     TableDef withoutCheck(String constraintName) {

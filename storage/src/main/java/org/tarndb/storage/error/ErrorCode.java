@@ -87,6 +87,11 @@ public enum ErrorCode {
     /** A value was supplied for a generated column or for an identity column that is GENERATED ALWAYS. */
     GENERATED_ALWAYS(1250, "428C9", false),
     SEQUENCE_LIMIT_EXCEEDED(1251, "2200H", false),
+    DUPLICATE_SCHEMA(1252, "42P06", false),
+    INVALID_TABLE_DEFINITION(1253, "42P16", false),
+    INVALID_OBJECT_DEFINITION(1254, "42P17", false),
+    RESERVED_NAME(1255, "42939", false),
+    READ_ONLY_PARAMETER(1256, "55P02", false),
 
     // Transactions and sessions
     SERIALIZATION_FAILURE(1301, "40001", true),

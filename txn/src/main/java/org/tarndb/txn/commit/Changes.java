@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
@@ -107,6 +108,22 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
             }
         }
         return ids;
+    }
+
+    /** Returns the changes to journal, which exclude the rows of temporary tables. */
+    Changes durablePart(Catalog tip) {
+        Catalog catalog = applyTo(tip);
+        if (!catalog.hasTemporarySchemas()) {
+            return this;
+        }
+        WriteSet durable = WriteSet.EMPTY;
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
+            if (table != null && !table.name().isTemporary()) {
+                durable = durable.with(table.id(), writeSet.changes(i));
+            }
+        }
+        return withWriteSet(durable);
     }
 
     public boolean isEmpty() {

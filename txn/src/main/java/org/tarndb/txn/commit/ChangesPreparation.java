@@ -59,8 +59,10 @@ final class ChangesPreparation implements Preparation {
         this.id = transaction == null ? null : transaction.id();
         this.synchronous =
                 pipeline.hasQuorum() && mode.isSynchronous(pipeline.tip().catalog(), changes);
-        this.record =
-                pipeline.isJournaled() ? CommitRecord.encode(new JournalEntry.Commit(id, synchronous, changes)) : null;
+        this.record = pipeline.isJournaled()
+                ? CommitRecord.encode(new JournalEntry.Commit(
+                        id, synchronous, changes.durablePart(pipeline.tip().catalog())))
+                : null;
     }
 
     static PendingCommit prepare(

@@ -82,9 +82,27 @@ final class ForeignKeyMapping {
 
     /** Returns the key that a row references, or null if any of the columns is NULL (MATCH SIMPLE). */
     byte @Nullable [] referencedBy(byte[] referencingRow) {
-        return referencingCodec.hasNull(referencing.layout(), referencingRow)
-                ? null
-                : referencingCodec.keyOf(referencing.layout(), referencingRow);
+        if (referencingCodec.hasNull(referencing.layout(), referencingRow)) {
+            return null;
+        }
+        requireInRange(referencingRow);
+        return referencingCodec.keyOf(referencing.layout(), referencingRow);
+    }
+
+    /** Rejects an integer that is too large for the referenced column, and so cannot be encoded as its key. */
+    private void requireInRange(byte[] referencingRow) {
+        for (int i = 0; i < referencedCodec.parts(); i++) {
+            int column = key.columns().get(i);
+            SqlType type = referencedType(i);
+            if (type.kind().isInteger()
+                    && referencing.layout().type(column).kind() != type.kind()
+                    && referencing.layout().get(referencingRow, column) instanceof Long value
+                    && !fits(value, type)) {
+                throw insertError()
+                        .withDetail("Value " + value + " is out of range for the key of table \"" + referenced.name()
+                                + "\".");
+            }
+        }
     }
 
     /** Returns the key of a referenced row, or null if any key column is NULL. */
@@ -158,11 +176,15 @@ final class ForeignKeyMapping {
         return IndexEntries.describe(referencing, referencingCodec, referencedKey);
     }
 
-    TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
+    private TarnException insertError() {
         return new TarnException(
-                        ErrorCode.FOREIGN_KEY_VIOLATION,
-                        "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
-                                + key.name() + "\"")
+                ErrorCode.FOREIGN_KEY_VIOLATION,
+                "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
+                        + key.name() + "\"");
+    }
+
+    TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
+        return insertError()
                 .withDetail("Key " + describeReferencing(referencedKey) + " of row "
                         + referencing.describeKey(row.key()) + " is not present in table \""
                         + referenced.name() + "\".");

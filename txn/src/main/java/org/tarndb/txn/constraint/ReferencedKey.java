@@ -35,6 +35,11 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                     "table \"" + spec.referencedTable() + "\" referenced in foreign key \"" + spec.name()
                             + "\" does not exist");
         }
+        if (table.name().isTemporary() != referencing.name().isTemporary()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_TABLE_DEFINITION,
+                    "foreign keys between temporary and permanent tables are not allowed");
+        }
         List<Integer> referenced = spec.referencedColumns().isEmpty() ? primaryKey(table, spec) : ordinals(table, spec);
         if (referenced.size() != spec.columns().size()) {
             throw invalid(
@@ -52,7 +57,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         List<Integer> columns = new ArrayList<>();
         for (int ordinal : key) {
             int column = spec.columns().get(referenced.indexOf(ordinal));
-            requireCompatible(referencing, column, table, ordinal, spec);
+            requireCompatible(referencing, column, table, ordinal, spec.name());
             columns.add(column);
         }
         return new ReferencedKey(table, indexId, columns);
@@ -114,25 +119,32 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         return key.size() == columns.size() && new HashSet<>(key).equals(new HashSet<>(columns));
     }
 
-    private static void requireCompatible(TableDef from, int column, TableDef to, int referenced, ForeignKeySpec spec) {
+    /** Returns the ordinals of the columns that a foreign key references in a table. */
+    public static List<Integer> columnsOf(TableDef referenced, ForeignKeyDef key) {
+        IndexDef index = referenced.index(key.referencedIndexId());
+        return index == null ? referenced.primaryKey() : ordinalsOf(index);
+    }
+
+    /** Throws DATATYPE_MISMATCH unless a column can reference another. */
+    public static void requireCompatible(TableDef from, int column, TableDef to, int referenced, String keyName) {
         SqlType type = from.columns().get(column).type();
         SqlType referencedType = to.columns().get(referenced).type();
         if (!isCompatible(type, referencedType)) {
-            throw invalid(
-                            spec,
-                            "Key columns \"" + from.columns().get(column).name() + "\" and \""
-                                    + to.columns().get(referenced).name() + "\" are of incompatible types: " + type
-                                    + " and " + referencedType + ".")
-                    .withHint("The types must match, except that a referencing integer may be narrower and "
-                            + "string lengths may differ.");
+            throw new TarnException(
+                            ErrorCode.DATATYPE_MISMATCH,
+                            "foreign key constraint \"" + keyName + "\" cannot be implemented")
+                    .withDetail("Key columns \"" + from.columns().get(column).name() + "\" and \""
+                            + to.columns().get(referenced).name() + "\" are of incompatible types: " + type
+                            + " and " + referencedType + ".")
+                    .withHint("Use the same type for both columns.");
         }
     }
 
-    /** Returns whether equal values of the two types have the same internal form and can share a key encoding. */
+    /** Returns whether values of {@code type} can be encoded as keys of the referenced type. */
     private static boolean isCompatible(SqlType type, SqlType referenced) {
         TypeKind kind = type.kind();
         if (kind.isInteger() && referenced.kind().isInteger()) {
-            return kind.compareTo(referenced.kind()) <= 0;
+            return true;
         }
         return type.baseType().kind() == TypeKind.DECIMAL
                 ? type.equals(referenced)

@@ -23,7 +23,7 @@ public final class SupportingIndex {
         for (IndexDef index : table.indexes()) {
             List<Integer> ordinals =
                     index.columns().stream().map(IndexColumn::ordinal).toList();
-            if (index.coversAllRows() && !isOwnedByForeignKey(index) && startsWith(ordinals, columns)) {
+            if (index.coversAllRows() && !index.isOwnedByForeignKey() && startsWith(ordinals, columns)) {
                 return OptionalLong.of(index.id());
             }
         }
@@ -41,10 +41,5 @@ public final class SupportingIndex {
     private static boolean startsWith(List<Integer> key, List<Integer> columns) {
         return key.size() >= columns.size()
                 && new HashSet<>(key.subList(0, columns.size())).equals(new HashSet<>(columns));
-    }
-
-    /** Returns whether the index was created for a foreign key and is dropped with it. */
-    public static boolean isOwnedByForeignKey(IndexDef index) {
-        return index.constraint() && !index.unique();
     }
 }

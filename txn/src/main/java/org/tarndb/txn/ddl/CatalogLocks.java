@@ -7,11 +7,10 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
 
-/** The lock keys for catalog objects. Each kind of object has its own namespace. */
+/** The lock keys for catalog objects. */
 public final class CatalogLocks {
     private static final long SCHEMAS = 1;
-    private static final long TABLES = 2;
-    private static final long INDEXES = 3;
+    private static final long NAMES = 2;
     private static final long PROPERTIES = 4;
     private static final long CONSTRAINTS = 5;
     private static final long DEFINITIONS = 6;
@@ -27,8 +26,9 @@ public final class CatalogLocks {
         return LockKey.name(PROPERTIES, property);
     }
 
-    public static LockKey ofTable(TableName table) {
-        return LockKey.name(TABLES, table.toString());
+    /** Returns the key for the name of a table, view, sequence, type or index. */
+    public static LockKey ofName(TableName name) {
+        return LockKey.name(NAMES, name.toString());
     }
 
     /** Returns the key that serializes ALTER TABLE statements on a table without blocking writers. */
@@ -38,10 +38,6 @@ public final class CatalogLocks {
 
     public static LockKey ofPublication(String publication) {
         return LockKey.name(PUBLICATIONS, publication);
-    }
-
-    public static LockKey ofIndex(TableName index) {
-        return LockKey.name(INDEXES, index.toString());
     }
 
     public static LockKey ofConstraint(TableName constraint) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -25,7 +26,7 @@ public sealed interface TableAlteration {
      * Drops a column. Rewrites the table only if the column is part of the primary key.
      *
      * @param checks the names of the CHECK constraints that use the column, which are also dropped
-     * @param cascade whether to drop dependent keys and indexes
+     * @param cascade whether to drop the foreign keys that reference the column
      */
     record DropColumn(int ordinal, List<String> checks, boolean cascade) implements TableAlteration {
         public DropColumn {
@@ -56,19 +57,23 @@ public sealed interface TableAlteration {
      * Changes a column's type. Rewrites the table unless the stored values are compatible.
      *
      * @param zone the session time zone for the conversion
+     * @param using computes the new value from the old row and forces a rewrite; null converts the stored value
      */
-    record ChangeType(int ordinal, SqlType type, ZoneId zone) implements TableAlteration {}
-
-    /**
-     * Renames the table.
-     *
-     * @param checks the CHECK constraints that mention the old name, rewritten without it
-     */
-    record Rename(TableName name, List<CheckDef> checks) implements TableAlteration {
-        public Rename {
-            checks = List.copyOf(checks);
+    record ChangeType(
+            int ordinal,
+            SqlType type,
+            ZoneId zone,
+            @Nullable Using using) implements TableAlteration {
+        public ChangeType(int ordinal, SqlType type, ZoneId zone) {
+            this(ordinal, type, zone, null);
         }
     }
+
+    /** A function from an encoded row to a value of the type, in internal form. */
+    record Using(SqlType type, Function<byte[], @Nullable Object> value) {}
+
+    /** Renames the table or moves it, with its indexes, to another schema. */
+    record Rename(TableName name) implements TableAlteration {}
 
     /**
      * Adds or drops the primary key, rewriting the table.

@@ -11,7 +11,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.constraint.ReferenceScan;
-import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
@@ -131,7 +130,7 @@ final class ForeignKeyValidator {
             List<CatalogChange> changes = new ArrayList<>();
             changes.add(new CatalogChange.DropForeignKey(table.id(), key.id()));
             IndexDef index = table.index(key.supportingIndexId());
-            if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
+            if (index != null && index.isOwnedByForeignKey()) {
                 changes.add(new CatalogChange.DropIndex(index));
             }
             return changes;

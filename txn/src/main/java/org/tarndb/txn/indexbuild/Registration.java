@@ -93,13 +93,13 @@ abstract class Registration {
     }
 
     void requireFreeIndexName(Catalog catalog, String name) {
-        if (catalog.index(qualify(name)) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
+        if (catalog.isNameInUse(qualify(name))) {
+            throw new TarnException(ErrorCode.DUPLICATE_TABLE, "relation \"" + name + "\" already exists");
         }
     }
 
-    void requireFreeConstraintName(Catalog catalog, String name) {
-        if (catalog.tableOfConstraint(qualify(name)) != null) {
+    void requireFreeConstraintName(TableDef table, String name) {
+        if (table.hasConstraint(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
         }
     }
@@ -109,7 +109,7 @@ abstract class Registration {
         return new Registration(plannedTable) {
             @Override
             List<LockKey> nameLocks() {
-                LockKey name = CatalogLocks.ofIndex(qualify(index.name()));
+                LockKey name = CatalogLocks.ofName(qualify(index.name()));
                 return index.constraint()
                         ? List.of(name, CatalogLocks.ofConstraint(qualify(index.name())))
                         : List.of(name);
@@ -122,7 +122,7 @@ abstract class Registration {
                 }
                 requireFreeIndexName(catalog, index.name());
                 if (index.constraint()) {
-                    requireFreeConstraintName(catalog, index.name());
+                    requireFreeConstraintName(table, index.name());
                 }
                 return List.of(new CatalogChange.CreateIndex(index));
             }
@@ -177,24 +177,24 @@ abstract class Registration {
         /** Returns the index created for {@code key}, or a placeholder if the key uses an existing index. */
         static IndexDef indexOrPlaceholder(TableDef table, ForeignKeyDef key) {
             IndexDef supporting = table.index(key.supportingIndexId());
-            return supporting != null && SupportingIndex.isOwnedByForeignKey(supporting)
+            return supporting != null && supporting.isOwnedByForeignKey()
                     ? supporting
                     : index(key.id(), key.name(), table.id(), key.columns());
         }
 
         @Override
         List<LockKey> nameLocks() {
-            return List.of(CatalogLocks.ofConstraint(qualify(spec.name())), CatalogLocks.ofIndex(qualify(spec.name())));
+            return List.of(CatalogLocks.ofConstraint(qualify(spec.name())));
         }
 
         @Override
         List<CatalogChange> changes(Catalog catalog, TableDef table) {
-            requireFreeConstraintName(catalog, spec.name());
+            requireFreeConstraintName(table, spec.name());
             ReferencedKey referenced = ReferencedKey.find(catalog, table, spec);
             OptionalLong supporting = SupportingIndex.find(table, referenced.columns());
             List<CatalogChange> changes = new ArrayList<>();
             if (supporting.isEmpty()) {
-                requireFreeIndexName(catalog, spec.name());
+
                 index = index(indexId, referenced.columns());
                 changes.add(new CatalogChange.CreateIndex(index));
             } else {

@@ -26,11 +26,13 @@ final class VersionTrees {
             if (tableVersion == null) {
                 throw TarnException.internal("table " + table + " is in the catalog but not in the version");
             }
-            action.accept(TreeRef.rows(table.id()), tableVersion.rows());
+            boolean temporary = table.name().isTemporary();
+            action.accept(TreeRef.rows(table.id()), temporary ? Tree.empty() : tableVersion.rows());
             for (IndexVersion index : tableVersion.indexes()) {
                 IndexDef def = table.index(index.indexId());
                 if (def != null && def.isPublic()) {
-                    action.accept(TreeRef.index(table.id(), index.indexId()), index.entries());
+                    action.accept(
+                            TreeRef.index(table.id(), index.indexId()), temporary ? Tree.empty() : index.entries());
                 }
             }
         }

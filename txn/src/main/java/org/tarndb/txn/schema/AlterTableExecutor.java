@@ -2,12 +2,19 @@ package org.tarndb.txn.schema;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.tarndb.storage.catalog.CheckDef;
+import java.util.Objects;
+import java.util.Set;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -16,6 +23,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -76,21 +84,25 @@ final class AlterTableExecutor {
         int ordinal = drop.ordinal();
         if (table.columns().size() == 1) {
             throw new TarnException(
-                            ErrorCode.INVALID_DEFINITION,
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
                             "cannot drop column \"" + table.columns().get(0).name()
                                     + "\" because it is the only column of table \"" + table.name() + "\"")
                     .withHint("Drop the table instead.");
         }
-        ColumnDependents dependents = new ColumnDependents(statement, schema, table, ordinal);
-        if (drop.cascade()) {
-            dependents.drop();
-        } else {
-            dependents.requireNone("Use DROP ... CASCADE to drop the dependent objects too.");
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.columns().contains(ordinal)) {
+                schema.dropForeignKey(table, key);
+            }
+        }
+        String column = "column \"" + table.columns().get(ordinal).name() + "\" of " + table.describe();
+        for (IndexEntries index : statement.currentTable(table).entries()) {
+            if (index.usesColumn(ordinal) && !index.index().isReplacement()) {
+                schema.dropIndex(table, index.index(), column, drop.cascade());
+            }
         }
         drop.checks().forEach(check -> statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check)));
         if (table.primaryKey().contains(ordinal)) {
-            TableDef keyed = statement.currentTable(table);
-            lockRows(keyed).rewrite(keyed.columns(), List.of(), table.primaryKeyName(), (values, key) -> values);
+            schema.dropPrimaryKey(table, column, drop.cascade());
         }
         TableDef current = statement.currentTable(table);
         schema.changeTable(
@@ -101,12 +113,14 @@ final class AlterTableExecutor {
         int ordinal = changed.ordinal();
         ColumnDef column = changed.column();
         ColumnDef before = table.columns().get(ordinal);
-        if (before.equals(column)) {
+        if (before.equals(column)
+                && changed.checks().isEmpty()
+                && changed.shapes().isEmpty()) {
             return;
         }
         if (column.nullable() && table.primaryKey().contains(ordinal)) {
             throw new TarnException(
-                    ErrorCode.INVALID_DEFINITION,
+                    ErrorCode.INVALID_TABLE_DEFINITION,
                     "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
         }
         if (before.nullable() && !column.nullable()) {
@@ -118,7 +132,7 @@ final class AlterTableExecutor {
         schema.changeTable(
                 table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
         statement.currentTable(table).entries().forEach(IndexEntries::compile);
-        rewriteChecks(table, changed.checks());
+        changed.checks().forEach(check -> statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check)));
     }
 
     /** Detects an index created since planning, whose expressions still use the old column name. */
@@ -135,54 +149,86 @@ final class AlterTableExecutor {
         int ordinal = changed.ordinal();
         ColumnDef before = table.columns().get(ordinal);
         ColumnDef column = before.withType(changed.type());
-        if (before.equals(column)) {
+        if (changed.using() == null && before.equals(column)) {
             return;
         }
-        if (TableAlterations.isReadableAs(table, ordinal, column.type())) {
+        // A check can evaluate differently for another kind of type, so the rewrite must verify it.
+        boolean checksHold = table.checks().isEmpty()
+                || before.type().kind() == column.type().kind();
+        if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
             schema.changeTable(
                     table.id(),
                     new TableChange.ChangeColumn(
                             table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
             return;
         }
-        new ColumnDependents(statement, schema, table, ordinal).requireNoForeignKey();
+
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
         TableRewriter rows = lockRows(table);
-        rows.rewrite(
-                columns,
-                table.primaryKey(),
-                table.primaryKeyName(),
-                rows.conversion(ordinal, before.type(), column, changed.zone()));
+        Catalog original = statement.catalog();
+        Set<ForeignKeyReference> keys = foreignKeysOn(statement.currentTable(table), ordinal);
+        keys.forEach(this::suspend);
+        rows.rewrite(columns, table.primaryKey(), table.primaryKeyName(), rows.conversion(changed, column));
+        keys.forEach(key -> restore(key, original));
+    }
+
+    /** Returns the foreign keys that have the column on either side. */
+    private Set<ForeignKeyReference> foreignKeysOn(TableDef table, int ordinal) {
+        Map<Long, ForeignKeyReference> keys = new LinkedHashMap<>();
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.columns().contains(ordinal)) {
+                keys.put(key.id(), new ForeignKeyReference(table, key));
+            }
+        }
+        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+            if (ReferencedKey.columnsOf(table, reference.key()).contains(ordinal)) {
+                keys.put(reference.key().id(), reference);
+            }
+        }
+        return new LinkedHashSet<>(keys.values());
+    }
+
+    /** Removes a foreign key, but not its index, for the duration of a rewrite. */
+    private void suspend(ForeignKeyReference reference) {
+        schema.lockBothTables(reference);
+        statement.changeCatalog(new CatalogChange.DropForeignKey(
+                reference.table().id(), reference.key().id()));
+    }
+
+    private void restore(ForeignKeyReference reference, Catalog original) {
+        ForeignKeyDef key = reference.key();
+        TableDef table = statement.currentTable(reference.table());
+        TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
+        List<Integer> targets = ReferencedKey.columnsOf(referenced, key);
+        for (int i = 0; i < targets.size(); i++) {
+            ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
+        }
+        schema.addAndValidate(table, key);
+        ObjectAddress address = ObjectAddress.constraint(table, key.name());
+        schema.setComment(address, original.comment(address));
     }
 
     private void rename(TableDef table, TableAlteration.Rename rename) {
         TableName name = rename.name();
-        statement.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
-        schema.requireFreeTableName(name);
-        schema.changeTable(table.id(), new TableChange.Rename(name));
-        rewriteChecks(table, rename.checks());
-    }
-
-    /** Replaces the text of CHECK constraints. Their meaning is unchanged, so rows are not validated again. */
-    private void rewriteChecks(TableDef table, List<CheckDef> checks) {
-        for (CheckDef check : checks) {
-            statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check.name()));
-            statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check));
+        statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
+        schema.reserveName(name);
+        if (!name.schema().equals(table.name().schema())) {
+            schema.reserveKeyNames(table, name.schema());
         }
+        schema.changeTable(table.id(), new TableChange.Rename(name));
     }
 
     private void changePrimaryKey(TableDef table, TableAlteration.ChangePrimaryKey changed) {
         if (table.hasPrimaryKey() && !changed.columns().isEmpty()) {
             throw new TarnException(
-                            ErrorCode.INVALID_DEFINITION,
+                            ErrorCode.INVALID_TABLE_DEFINITION,
                             "multiple primary keys for table \"" + table.name() + "\" are not allowed")
                     .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
         }
-        if (changed.columns().isEmpty()) {
-            ColumnDependents.requireUnreferenced(statement.catalog(), table);
-        } else {
-            schema.requireFreeConstraintName(table.name().schema(), changed.name());
+        if (!changed.columns().isEmpty()) {
+            schema.reserveName(new TableName(table.name().schema(), changed.name()));
+            schema.reserveConstraintName(table, changed.name());
         }
         TableRewriter rows = lockRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
@@ -190,7 +236,11 @@ final class AlterTableExecutor {
             rows.requireNotNull(ordinal);
             columns.set(ordinal, columns.get(ordinal).withNullable(false));
         }
-        rows.rewrite(columns, changed.columns(), changed.name(), (values, key) -> values);
+        rows.rewrite(
+                columns,
+                changed.columns(),
+                changed.name(),
+                (row, key) -> table.layout().decode(row));
     }
 
     /** Locks the table exclusively, waits for prepared commits, and returns access to all rows. */

@@ -1,9 +1,11 @@
 package org.tarndb.txn.schema;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -75,40 +77,43 @@ public final class SchemaEditor {
     }
 
     public void createSchema(String name) {
+        if (!tryCreateSchema(name)) {
+            throw new TarnException(ErrorCode.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
+        }
+    }
+
+    /** Creates a schema, or returns false if it exists. */
+    public boolean tryCreateSchema(String name) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         if (statement
                 .catalog(candidate -> !candidate.schemas().contains(name))
                 .schemas()
                 .contains(name)) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "schema \"" + name + "\" already exists");
+            return false;
         }
         statement.changeCatalog(new CatalogChange.CreateSchema(name));
+        return true;
     }
 
-    /** Drops a schema. Throws OBJECT_NOT_IN_STATE if it contains tables or is the default schema. */
+    /** Drops a schema. Throws DEPENDENT_OBJECTS if it is not empty. */
     public void dropSchema(String name) {
-        statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
-        Catalog catalog = statement.catalog(candidate -> candidate.schemas().contains(name));
-        requireSchema(catalog, name);
-        if (name.equals(Catalog.DEFAULT_SCHEMA)) {
-            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "cannot drop default schema \"" + name + "\"");
+        if (!lockSchema(name).isEmpty()) {
+            statement.awaitDecided(statement.tip());
         }
-        for (TableDef table : catalog.tables()) {
-            if (table.name().schema().equals(name) && stillExists(table)) {
-                throw new TarnException(
-                                ErrorCode.OBJECT_NOT_IN_STATE,
-                                "cannot drop schema \"" + name + "\" because other objects depend on it")
-                        .withDetail("The schema contains table \"" + table.name() + "\".")
-                        .withHint("Drop its tables first.");
-            }
+        for (SchemaObject object : lockSchema(name)) {
+            throw dependencyError("schema \"" + name + "\"", object.describe());
         }
         statement.changeCatalog(new CatalogChange.DropSchema(name));
     }
 
-    /** Waits for prepared commits and returns whether the table still exists. */
-    private boolean stillExists(TableDef table) {
-        statement.awaitDecided(statement.tip());
-        return statement.catalog().table(table.id()) != null;
+    /** Prevents other transactions from creating objects in a schema, and returns its objects. */
+    public List<SchemaObject> lockSchema(String name) {
+        statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
+        Catalog catalog = statement.catalog(candidate -> candidate.schemas().contains(name));
+        requireSchema(catalog, name);
+        return catalog.objects().stream()
+                .filter(object -> object.name().schema().equals(name))
+                .toList();
     }
 
     /** Sets a database property, or resets it if the value is null. Throws INVALID_PARAMETER_VALUE. */
@@ -120,19 +125,7 @@ public final class SchemaEditor {
 
     /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
     public TableDef createTable(TableSpec spec) {
-        requireFreeTableName(spec.name());
-        String schemaName = spec.name().schema();
-        if (!spec.primaryKey().isEmpty()) {
-            requireFreeConstraintName(schemaName, spec.primaryKeyName());
-        }
-        Set<String> names = new HashSet<>();
-        spec.uniqueConstraints().forEach(unique -> requireFreeConstraintName(schemaName, unique.name()));
-        for (CheckDef check : spec.checks()) {
-            requireFreeConstraintName(schemaName, check.name());
-            if (!names.add(check.name())) {
-                throw duplicateConstraint(new TableName(schemaName, check.name()));
-            }
-        }
+        reserveName(spec.name());
         TableDef table = defineTable(spec);
         spec.foreignKeys().forEach(key -> addForeignKey(table, key));
         return statement.currentTable(table);
@@ -144,7 +137,7 @@ public final class SchemaEditor {
         long tableId = transaction.context().nextObjectId();
         List<IndexDef> indexes = new ArrayList<>();
         for (IndexSpec unique : spec.uniqueConstraints()) {
-            requireFreeIndexName(new TableName(name.schema(), unique.name()));
+
             indexes.add(newIndex(tableId, unique));
         }
         TableDef table = TableDef.builder(tableId, name)
@@ -154,21 +147,40 @@ public final class SchemaEditor {
                 .checks(spec.checks())
                 .options(spec.options())
                 .build();
+        reserveKeyNames(table, name.schema());
         statement.changeCatalog(new CatalogChange.CreateTable(table));
         return table;
     }
 
-    void requireFreeTableName(TableName name) {
-        statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARED);
-        statement.lock(CatalogLocks.ofTable(name), LockMode.EXCLUSIVE);
-        requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
-        SchemaObject existing =
-                statement.catalog(candidate -> candidate.object(name) == null).object(name);
-        if (existing != null) {
-            throw new TarnException(
-                    existing.kind() == ObjectKind.TYPE ? ErrorCode.DUPLICATE_OBJECT : ErrorCode.DUPLICATE_TABLE,
-                    existing.describe() + " already exists");
+    void reserveKeyNames(TableDef table, String schema) {
+        if (table.hasPrimaryKey()) {
+            reserveName(new TableName(schema, table.primaryKeyName()));
         }
+        for (IndexDef index : table.indexes()) {
+            if (!index.isOwnedByForeignKey()) {
+                reserveName(new TableName(schema, index.name()));
+            }
+        }
+    }
+
+    /** Locks a name for a new object or index. Throws DUPLICATE_TABLE or UNDEFINED_SCHEMA. */
+    public void reserveName(TableName name) {
+        if (!tryReserveName(name)) {
+            SchemaObject existing = statement.catalog().object(name);
+            throw new TarnException(
+                    existing != null && existing.kind() == ObjectKind.TYPE
+                            ? ErrorCode.DUPLICATE_OBJECT
+                            : ErrorCode.DUPLICATE_TABLE,
+                    (existing == null ? "index \"" + name + "\"" : existing.describe()) + " already exists");
+        }
+    }
+
+    /** Locks a name, waiting for any transaction that creates or drops it, and returns whether it is free. */
+    public boolean tryReserveName(TableName name) {
+        statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARED);
+        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+        requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
+        return !statement.catalog(candidate -> !candidate.isNameInUse(name)).isNameInUse(name);
     }
 
     /** Returns the newest catalog with the transaction's changes. Only the locked objects in it are stable. */
@@ -179,7 +191,7 @@ public final class SchemaEditor {
     /** Creates a view, sequence or type from its new ID. Throws DUPLICATE_TABLE or UNDEFINED_SCHEMA. */
     public <T extends SchemaObject> T createObject(LongFunction<T> definition) {
         T object = definition.apply(transaction.context().nextObjectId());
-        requireFreeTableName(object.name());
+        reserveName(object.name());
         putObject(object);
         return object;
     }
@@ -188,8 +200,8 @@ public final class SchemaEditor {
     public void replaceObject(SchemaObject object) {
         SchemaObject before = statement.catalog().object(object.id());
         if (before != null && !before.name().equals(object.name())) {
-            statement.lock(CatalogLocks.ofTable(before.name()), LockMode.EXCLUSIVE);
-            requireFreeTableName(object.name());
+            statement.lock(CatalogLocks.ofName(before.name()), LockMode.EXCLUSIVE);
+            reserveName(object.name());
         }
         putObject(object);
     }
@@ -208,7 +220,7 @@ public final class SchemaEditor {
 
     /** Drops a locked view, sequence or type. The caller is responsible for its dependents. */
     public void dropObject(SchemaObject object) {
-        statement.lock(CatalogLocks.ofTable(object.name()), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofName(object.name()), LockMode.EXCLUSIVE);
         statement.changeCatalog(new CatalogChange.DropObject(object.id()));
     }
 
@@ -231,6 +243,7 @@ public final class SchemaEditor {
         } else if (!object.equals(current)) {
             throw statement.concurrentAlteration(object);
         }
+        transaction.advanceReadVersion(statement.tip());
     }
 
     /** Drops a table. Throws DEPENDENT_OBJECTS if a foreign key or publication depends on it. */
@@ -267,7 +280,7 @@ public final class SchemaEditor {
     }
 
     private void lockToDrop(TableDef table) {
-        statement.lock(CatalogLocks.ofTable(table.name()), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
         statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
         statement.currentTable(table); // Fails if the table was dropped during the wait.
     }
@@ -304,8 +317,10 @@ public final class SchemaEditor {
         lockExclusively(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.requireUnaltered(planned);
-        requireFreeIndexName(name);
         IndexDef index = newIndex(table.id(), spec);
+        if (!index.isOwnedByForeignKey()) {
+            reserveName(name);
+        }
         CatalogChange.CreateIndex create = new CatalogChange.CreateIndex(index);
         IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
         transaction.setChanges(new BlockingIndexBuild(statement, tip, table, sortBytes(spec))
@@ -346,7 +361,11 @@ public final class SchemaEditor {
         lockExclusively(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.currentTable(planned);
-        IndexDef index = requireIndex(new TableName(table.name().schema(), name));
+        IndexDef index = table.indexes().stream()
+                .filter(candidate -> candidate.name().equals(name))
+                .min(Comparator.comparing(IndexDef::isOwnedByForeignKey))
+                .orElseThrow(
+                        () -> new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist"));
         if (!index.isPublic()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
@@ -363,75 +382,105 @@ public final class SchemaEditor {
      *     foreign key
      */
     public void renameIndex(TableName name, String newName) {
-        statement.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         lockDefinition(requireIndex(name).tableId());
         IndexDef index = requireIndex(name);
-        if (SupportingIndex.isOwnedByForeignKey(index)) {
+        if (index.isOwnedByForeignKey()) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "cannot rename index \"" + name + "\" because it belongs to a foreign key")
                     .withHint("Use ALTER TABLE ... RENAME CONSTRAINT instead.");
         }
         if (index.constraint()) {
-            lockConstraintNames(name, newName);
+            lockConstraintNames(tableOf(index), name, newName);
         }
         renameIndex(index, name, newName);
     }
 
     private void renameIndex(IndexDef index, TableName name, String newName) {
-        statement.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
-        requireFreeIndexName(new TableName(name.schema(), newName));
+        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+        if (!index.isOwnedByForeignKey()) {
+            reserveName(new TableName(name.schema(), newName));
+        }
         changeTable(index.tableId(), new TableChange.RenameIndex(index.id(), newName));
     }
 
     /**
      * Drops an index. A running build ends when the transaction commits.
      *
-     * @throws TarnException UNDEFINED_OBJECT, or OBJECT_NOT_IN_STATE if a constraint depends on the index
+     * @throws TarnException UNDEFINED_OBJECT, or DEPENDENT_OBJECTS if a constraint depends on the index
      */
     public void dropIndex(TableName name) {
-        statement.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
+        dropIndex(name, false);
+    }
+
+    /** Drops an index and, with {@code cascade}, the foreign keys that reference it. */
+    public void dropIndex(TableName name, boolean cascade) {
+        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         IndexDef index = requireIndex(name);
         // Prevent the table, and with it the index, from being dropped concurrently.
         statement.lockForWriting(index.tableId());
         index = requireIndex(name);
         if (index.constraint()) {
             throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            ErrorCode.DEPENDENT_OBJECTS,
                             "cannot drop index \"" + name + "\" because a constraint requires it")
                     .withHint("Use ALTER TABLE ... DROP CONSTRAINT, or ALTER INDEX ... CANCEL BUILD if the "
                             + "index is being built.");
         }
-        requireUnused(index);
+        dropIndex(tableOf(index), index, "index \"" + name + "\"", cascade);
+    }
+
+    private TableDef tableOf(IndexDef index) {
+        return Objects.requireNonNull(statement.catalog().table(index.tableId()));
+    }
+
+    void dropIndex(TableDef table, IndexDef index, String description, boolean cascade) {
+        statement.lock(CatalogLocks.ofName(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
+        detachForeignKeys(table, index.id(), description, cascade);
         statement.changeCatalog(new CatalogChange.DropIndex(index));
     }
 
-    private void requireUnused(IndexDef index) {
-        Catalog catalog = statement.catalog();
-        TableDef table = catalog.table(index.tableId());
-        ForeignKeyReference dependent = table == null ? null : findDependentKey(catalog, table, index);
-        if (dependent != null) {
-            throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE,
-                            "cannot drop index \"" + index.name() + "\" because other objects depend on it")
-                    .withDetail("Foreign key \"" + dependent.key().name() + "\" of table \""
-                            + dependent.table().name() + "\" depends on it.");
+    /** Drops the primary key. The table is rewritten with generated row IDs as keys. */
+    void dropPrimaryKey(TableDef table, String description, boolean cascade) {
+        detachForeignKeys(table, ForeignKeyDef.PRIMARY_KEY, description, cascade);
+        alterTable(
+                statement.currentTable(table), new TableAlteration.ChangePrimaryKey(List.of(), table.primaryKeyName()));
+    }
+
+    /** Drops the foreign keys that reference an index, and builds another index for those that it supports. */
+    private void detachForeignKeys(TableDef table, long indexId, String description, boolean cascade) {
+        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+            if (reference.key().referencedIndexId() == indexId) {
+                if (!cascade) {
+                    throw dependencyError(description, reference);
+                }
+                dropReference(reference);
+            }
+        }
+        for (ForeignKeyDef key : statement.currentTable(table).foreignKeys()) {
+            if (key.supportingIndexId() == indexId) {
+                lockBothTables(new ForeignKeyReference(table, key));
+                IndexDef index =
+                        createIndex(statement.currentTable(table), SupportingIndex.spec(key.name(), key.columns()));
+                statement.changeCatalog(
+                        new CatalogChange.AddForeignKey(table.id(), key.withSupportingIndex(index.id())));
+            }
         }
     }
 
-    /** Returns a foreign key that references the index or uses it as its supporting index, or null. */
-    private static @Nullable ForeignKeyReference findDependentKey(Catalog catalog, TableDef table, IndexDef index) {
-        for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
-            if (reference.key().referencedIndexId() == index.id()) {
-                return reference;
-            }
+    /** Blocks the writers on both sides of a foreign key. Throws OBJECT_IN_USE if it is being added online. */
+    void lockBothTables(ForeignKeyReference reference) {
+        ForeignKeyDef key = reference.key();
+        if (!key.isPublic()) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
+                    .withHint("Wait for the build to finish, or cancel it.");
         }
-        for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.supportingIndexId() == index.id()) {
-                return new ForeignKeyReference(table, key);
-            }
+        statement.lock(LockKey.table(key.referencedTableId()), LockMode.EXCLUSIVE);
+        lockExclusively(reference.table());
+        if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
+            throw statement.concurrentAlteration(reference.table());
         }
-        return null;
     }
 
     private IndexDef requireIndex(TableName name) {
@@ -443,18 +492,11 @@ public final class SchemaEditor {
         return index;
     }
 
-    private void requireFreeIndexName(TableName name) {
-        statement.lock(CatalogLocks.ofIndex(name), LockMode.EXCLUSIVE);
-        if (statement.catalog(candidate -> candidate.index(name) == null).index(name) != null) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
-        }
-    }
-
     /** Adds and validates a CHECK constraint, blocking writers. Throws CHECK_VIOLATION or DUPLICATE_OBJECT. */
     public void addCheck(TableDef planned, CheckDef check) {
         lockExclusively(planned);
         TableDef table = statement.currentTable(planned);
-        requireFreeConstraintName(table.name().schema(), check.name());
+        reserveConstraintName(table, check.name());
         statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check));
         TableDef checked = statement.currentTable(table);
         RowCheck condition = transaction.evaluator().checkOf(checked);
@@ -473,7 +515,8 @@ public final class SchemaEditor {
 
     /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_OBJECT. */
     public void addUnique(TableDef planned, IndexSpec spec) {
-        requireFreeConstraintName(planned.name().schema(), spec.name());
+        reserveName(new TableName(planned.name().schema(), spec.name()));
+        reserveConstraintName(planned, spec.name());
         createIndex(planned, spec);
     }
 
@@ -487,7 +530,7 @@ public final class SchemaEditor {
     public void addForeignKey(TableDef planned, ForeignKeySpec spec) {
         lockExclusively(planned);
         TableDef table = statement.currentTable(planned);
-        requireFreeConstraintName(table.name().schema(), spec.name());
+        reserveConstraintName(table, spec.name());
         ReferencedKey referenced = ReferencedKey.find(statement.catalog(), table, spec);
         if (referenced.table().id() != table.id()) {
             lockExclusively(referenced.table());
@@ -506,6 +549,10 @@ public final class SchemaEditor {
                 spec.deferrable(),
                 spec.initiallyDeferred(),
                 supportingIndex);
+        addAndValidate(table, key);
+    }
+
+    void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
         ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
     }
@@ -529,7 +576,10 @@ public final class SchemaEditor {
                     ErrorCode.UNDEFINED_OBJECT,
                     "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
         }
-        lockConstraintNames(qualified, newName);
+        if (index == null ? table.primaryKeyName().equals(name) : index.unique()) {
+            reserveName(new TableName(qualified.schema(), newName));
+        }
+        lockConstraintNames(table, qualified, newName);
         if (index != null) {
             renameIndex(index, qualified, newName);
         }
@@ -548,13 +598,13 @@ public final class SchemaEditor {
         return null;
     }
 
-    private void lockConstraintNames(TableName name, String newName) {
+    private void lockConstraintNames(TableDef table, TableName name, String newName) {
         statement.lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
-        requireFreeConstraintName(name.schema(), newName);
+        reserveConstraintName(table, newName);
     }
 
     /**
-     * Drops a constraint other than the primary key, together with its index.
+     * Drops a constraint together with its index.
      *
      * @param cascade whether to drop dependent foreign keys instead of failing with DEPENDENT_OBJECTS
      */
@@ -571,15 +621,19 @@ public final class SchemaEditor {
             statement.changeCatalog(new CatalogChange.DropCheck(table.id(), name));
             return;
         }
+        String description = "constraint \"" + name + "\" of " + table.describe();
+        if (table.hasPrimaryKey() && table.primaryKeyName().equals(name)) {
+            dropPrimaryKey(table, description, cascade);
+            return;
+        }
         for (IndexDef index : table.indexes()) {
             if (index.isUniqueConstraint() && index.name().equals(name)) {
-                dropUnique(table, index, cascade);
+                dropIndex(table, index, description, cascade);
                 return;
             }
         }
-        TableName qualified = new TableName(table.name().schema(), name);
         // If the constraint was dropped concurrently, this waits for that commit and may restart the statement.
-        statement.catalog(candidate -> candidate.tableOfConstraint(qualified) != null);
+        statement.catalog(candidate -> ObjectAddress.constraint(table, name).existsIn(candidate));
         throw new TarnException(
                 ErrorCode.UNDEFINED_OBJECT,
                 "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
@@ -588,25 +642,12 @@ public final class SchemaEditor {
     void dropForeignKey(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.DropForeignKey(table.id(), key.id()));
         IndexDef index = table.index(key.supportingIndexId());
-        if (index != null && SupportingIndex.isOwnedByForeignKey(index)) {
+        if (index != null && index.isOwnedByForeignKey()) {
             statement.changeCatalog(new CatalogChange.DropIndex(index));
         }
     }
 
-    private void dropUnique(TableDef table, IndexDef index, boolean cascade) {
-        if (cascade) {
-            statement.catalog().referencesTo(table.id()).stream()
-                    .filter(reference -> reference.key().referencedIndexId() == index.id())
-                    .forEach(this::dropReference);
-        }
-        ForeignKeyReference dependent = findDependentKey(statement.catalog(), table, index);
-        if (dependent != null) {
-            throw dependencyError("constraint \"" + index.name() + "\" of table \"" + table.name() + "\"", dependent);
-        }
-        statement.changeCatalog(new CatalogChange.DropIndex(index));
-    }
-
-    void dropReference(ForeignKeyReference reference) {
+    private void dropReference(ForeignKeyReference reference) {
         statement.lock(LockKey.table(reference.table().id()), LockMode.EXCLUSIVE);
         TableDef table = statement.currentTable(reference.table());
         if (table.foreignKey(reference.key().id()) != null) {
@@ -614,14 +655,13 @@ public final class SchemaEditor {
         }
     }
 
-    void requireFreeConstraintName(String schemaName, String name) {
-        TableName qualified = new TableName(schemaName, name);
-        statement.lock(CatalogLocks.ofConstraint(qualified), LockMode.EXCLUSIVE);
-        if (statement
-                        .catalog(candidate -> candidate.tableOfConstraint(qualified) == null)
-                        .tableOfConstraint(qualified)
-                != null) {
-            throw duplicateConstraint(qualified);
+    void reserveConstraintName(TableDef table, String name) {
+        statement.lock(CatalogLocks.ofConstraint(new TableName(table.name().schema(), name)), LockMode.EXCLUSIVE);
+        ObjectAddress address = ObjectAddress.constraint(table, name);
+        if (address.existsIn(statement.catalog(candidate -> !address.existsIn(candidate)))) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_OBJECT,
+                    "constraint \"" + name + "\" of " + table.describe() + " already exists");
         }
     }
 
@@ -638,6 +678,15 @@ public final class SchemaEditor {
     /** Drops a publication but keeps its table snapshots. Throws UNDEFINED_OBJECT. */
     public void dropPublication(String name) {
         publications.drop(name);
+    }
+
+    /** Blocks the writers of a table, and ensures that the statement reads all rows that they have committed. */
+    public void blockWriters(TableDef table) {
+        lockExclusively(table);
+        if (statement.tip().table(table.id()) != null
+                && statement.tip().rowsCsn(table.id()) > statement.readVersion().csn()) {
+            throw statement.concurrentAlteration(table);
+        }
     }
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */
@@ -668,14 +717,17 @@ public final class SchemaEditor {
     }
 
     private static TarnException dependencyError(String object, ForeignKeyReference reference) {
-        return new TarnException(
-                        ErrorCode.DEPENDENT_OBJECTS, "cannot drop " + object + " because other objects depend on it")
-                .withDetail("Foreign key \"" + reference.key().name() + "\" of table \""
-                        + reference.table().name() + "\" depends on it.")
-                .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
+        return dependencyError(
+                object,
+                "foreign key \"" + reference.key().name() + "\" of "
+                        + reference.table().describe());
     }
 
-    private static TarnException duplicateConstraint(TableName name) {
-        return new TarnException(ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" already exists");
+    /** Creates the error for a drop that needs CASCADE, from the descriptions of the two objects. */
+    public static TarnException dependencyError(String object, String dependent) {
+        return new TarnException(
+                        ErrorCode.DEPENDENT_OBJECTS, "cannot drop " + object + " because other objects depend on it")
+                .withDetail("The " + dependent + " depends on it.")
+                .withHint("Use DROP ... CASCADE to drop the dependent objects too.");
     }
 }

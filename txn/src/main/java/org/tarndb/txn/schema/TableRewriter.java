@@ -18,8 +18,10 @@ import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
@@ -29,11 +31,11 @@ import org.tarndb.txn.view.WriteSet;
 final class TableRewriter {
     private static final int ROWS_PER_CHECK = 1024;
 
-    /** A function from a row's old values to its new values. May modify its argument. */
+    /** A function from an old row to its new values. */
     @FunctionalInterface
     interface Conversion {
         @Nullable
-        Object[] convert(@Nullable Object[] values, byte[] key);
+        Object[] convert(byte[] row, byte[] key);
     }
 
     private final TransactionState transaction;
@@ -68,24 +70,36 @@ final class TableRewriter {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
             if (table.layout().isNull(rows.row(), ordinal)) {
-                throw new TarnException(
-                                ErrorCode.NOT_NULL_VIOLATION,
-                                "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
-                                        + "\" contains null values")
-                        .withDetail("The value is NULL in row " + table.describeKey(rows.key()) + ".");
+                throw nullValue(ordinal, rows.key());
             }
             pollCancellation(i);
         }
+    }
+
+    private TarnException nullValue(int ordinal, byte[] key) {
+        return new TarnException(
+                        ErrorCode.NOT_NULL_VIOLATION,
+                        "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
+                                + "\" contains null values")
+                .withDetail("The value is NULL in row " + table.describeKey(key) + ".");
     }
 
     private String label(ColumnDef column) {
         return table.name() + "." + column.name();
     }
 
-    /** Returns a conversion that applies an assignment cast to one column. */
-    Conversion conversion(int ordinal, SqlType from, ColumnDef to, ZoneId zone) {
-        return (values, key) -> {
-            Object value = values[ordinal];
+    /** Returns a conversion that assigns a new value to one column. */
+    Conversion conversion(TableAlteration.ChangeType change, ColumnDef to) {
+        int ordinal = change.ordinal();
+        TableAlteration.Using using = change.using();
+        ZoneId zone = change.zone();
+        SqlType from = using == null ? table.columns().get(ordinal).type() : using.type();
+        return (row, key) -> {
+            @Nullable Object[] values = table.layout().decode(row);
+            Object value = using == null ? values[ordinal] : using.value().apply(row);
+            if (value == null && !to.nullable()) {
+                throw nullValue(ordinal, key);
+            }
             try {
                 values[ordinal] = Casts.assign(value, from, to.type(), label(to), zone);
             } catch (TarnException e) {
@@ -115,9 +129,14 @@ final class TableRewriter {
         if (after == null) {
             throw TarnException.internal("locked table is missing from the catalog");
         }
+        RowCheck check = after.checks().isEmpty()
+                ? RowCheck.NONE
+                : transaction.evaluator().checkOf(after);
         for (int i = 1; rows.next(); i++) {
-            byte[] row = after.layout().encode(conversion.convert(table.layout().decode(rows.row()), rows.key()));
-            put(after, newKey(after, row, rows.key()), row);
+            byte[] row = after.layout().encode(conversion.convert(rows.row(), rows.key()));
+            byte[] key = newKey(after, row, rows.key());
+            check.check(key, row);
+            put(after, key, row);
             pollCancellation(i);
         }
 

@@ -1,11 +1,11 @@
 package org.tarndb.txn.statement;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -32,11 +32,6 @@ public final class RunningStatement {
     private final DatabaseVersion readVersion;
     private final WriteSet writeSetAtStart;
     private long[] lockedTables = {};
-
-    // The inputs and the cached result of withOwnChanges.
-    private @Nullable Catalog cachedBase;
-    private List<CatalogChange> cachedChanges = List.of();
-    private @Nullable Catalog cachedCatalog;
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
@@ -84,6 +79,24 @@ public final class RunningStatement {
         lock(LockKey.table(tableId), LockMode.INTENTION_EXCLUSIVE);
         lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
         lockedTables[lockedTables.length - 1] = tableId;
+        requireSequencesNotRestarted(tableId);
+    }
+
+    /** Detects TRUNCATE ... RESTART IDENTITY, which invalidates the values drawn before the table was locked. */
+    private void requireSequencesNotRestarted(long tableId) {
+        Catalog newest = transaction.context().pipeline.tip().catalog();
+        if (newest == readVersion.catalog()) {
+            return;
+        }
+        for (SequenceDef sequence : readVersion.catalog().objects(SequenceDef.class)) {
+            if (sequence.owner() != null
+                    && sequence.owner().id() == tableId
+                    && newest.object(sequence.id()) instanceof SequenceDef current
+                    && current.counterId() != sequence.counterId()) {
+                transaction.advanceReadVersion(tip());
+                throw concurrentAlteration(sequence);
+            }
+        }
     }
 
     public void lock(LockKey key, LockMode mode) {
@@ -98,7 +111,7 @@ public final class RunningStatement {
             return true;
         }
         switch (wait.rule()) {
-            case DEFAULT -> waitFor(key, mode, transaction.context().lockTimeoutNanos);
+            case DEFAULT -> waitFor(key, mode, transaction.lockTimeoutNanos());
             case AT_MOST -> waitFor(key, mode, wait.nanos());
             case NOWAIT -> locks.acquireNow(transaction.owner(), key, mode);
             case SKIP_LOCKED -> {
@@ -117,7 +130,7 @@ public final class RunningStatement {
 
     /** Waits, up to the lock timeout, until all commits in the version are confirmed or rolled back. */
     public void awaitDecided(DatabaseVersion version) {
-        long deadlineNanos = transaction.context().env.clock().deadlineAfter(transaction.context().lockTimeoutNanos);
+        long deadlineNanos = transaction.context().env.clock().deadlineAfter(transaction.lockTimeoutNanos());
         // Checking again takes the commit latch, so a cascading rollback has aborted its readers before this returns.
         for (PendingCommit pending; (pending = lastPendingUpTo(version)) != null; ) {
             await(pending, deadlineNanos);
@@ -157,7 +170,7 @@ public final class RunningStatement {
 
     /** Returns the tip's catalog with the transaction's changes applied. */
     public Catalog catalog() {
-        return withOwnChanges(tip().catalog());
+        return transaction.withOwnChanges(tip().catalog());
     }
 
     /**
@@ -182,7 +195,7 @@ public final class RunningStatement {
     private Catalog awaitCatalog(Predicate<Catalog> precondition) {
         while (true) {
             DatabaseVersion tip = tip();
-            Catalog newest = withOwnChanges(tip.catalog());
+            Catalog newest = transaction.withOwnChanges(tip.catalog());
             boolean violatedByPrepared = !precondition.test(tip.catalog())
                     && precondition.test(confirmed().catalog());
             if (!violatedByPrepared || precondition.test(newest)) {
@@ -190,21 +203,6 @@ public final class RunningStatement {
             }
             awaitDecided(tip);
         }
-    }
-
-    private Catalog withOwnChanges(Catalog base) {
-        List<CatalogChange> own = changes().catalogChanges();
-        if (own.isEmpty()) {
-            return base;
-        }
-        Catalog catalog = cachedCatalog;
-        if (catalog == null || cachedBase != base || cachedChanges != own) {
-            catalog = changes().applyTo(base);
-            cachedBase = base;
-            cachedChanges = own;
-            cachedCatalog = catalog;
-        }
-        return catalog;
     }
 
     /** Returns the table's current definition. Throws SCHEMA_CHANGED if it has been dropped. */

@@ -38,6 +38,7 @@ public final class TransactionState extends ActiveTransaction {
     private Changes changesBefore = Changes.NONE;
 
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
+    private long lockTimeoutNanos;
 
     private @Nullable DatabaseVersion snapshot;
     /** Null unless the transaction is serializable and may write. */
@@ -51,8 +52,11 @@ public final class TransactionState extends ActiveTransaction {
     /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
     private @Nullable Catalog firstCatalog;
 
+    private final ChangedCatalog readCatalog = new ChangedCatalog();
+    private final ChangedCatalog tipCatalog = new ChangedCatalog();
+
     // The inputs and the cached result of viewCatalog.
-    private @Nullable Catalog viewBase;
+    private @Nullable Catalog viewSource;
     private List<CatalogChange> viewChanges = List.of();
     private @Nullable Catalog viewCatalog;
 
@@ -74,6 +78,14 @@ public final class TransactionState extends ActiveTransaction {
 
     public boolean isReadOnly() {
         return readOnly;
+    }
+
+    long lockTimeoutNanos() {
+        return lockTimeoutNanos == 0 ? context.lockTimeoutNanos : lockTimeoutNanos;
+    }
+
+    public void setLockTimeoutNanos(long nanos) {
+        lockTimeoutNanos = nanos;
     }
 
     public long startNanos() {
@@ -142,7 +154,8 @@ public final class TransactionState extends ActiveTransaction {
         return version;
     }
 
-    private DatabaseVersion newestToRead() {
+    /** Returns the confirmed version, or the prepared version that the changes are based on if that is newer. */
+    public DatabaseVersion newestToRead() {
         DatabaseVersion confirmed = context.pipeline.confirmed();
         DatabaseVersion prepared = minimumVersion;
         if (prepared != null && prepared.csn() > confirmed.csn()) {
@@ -169,18 +182,24 @@ public final class TransactionState extends ActiveTransaction {
         if (own.isEmpty()) {
             return base;
         }
-        Catalog cached = viewCatalog;
-        if (cached != null && viewBase == base && viewChanges == own) {
-            return cached;
+        Catalog catalog = readCatalog.of(base, own);
+        if (viewSource != catalog || viewChanges != own || viewCatalog == null) {
+            viewSource = catalog;
+            viewChanges = own;
+            for (CatalogChange change : own) {
+                // A table that this transaction created has no stored entries to miss.
+                if (base.table(change.tableId()) != null) {
+                    catalog = withoutUnreadableIndexes(catalog, change);
+                }
+            }
+            viewCatalog = catalog;
         }
-        Catalog catalog = changes.applyTo(base);
-        for (CatalogChange change : own) {
-            catalog = withoutUnreadableIndexes(catalog, change);
-        }
-        viewBase = base;
-        viewChanges = own;
-        viewCatalog = catalog;
-        return catalog;
+        return viewCatalog;
+    }
+
+    /** Returns the tip's catalog with this transaction's changes. */
+    Catalog withOwnChanges(Catalog tip) {
+        return tipCatalog.of(tip, changes.catalogChanges());
     }
 
     private static Catalog withoutUnreadableIndexes(Catalog catalog, CatalogChange change) {

@@ -1,12 +1,17 @@
 package org.tarndb.parser.ast.statement;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** An ALTER TABLE statement with a single action. */
-public record AlterTable(QualifiedName table, boolean ifExists, AlterTableAction action, Position position)
+/** An ALTER TABLE or ALTER VIEW statement other than a {@link Rename}. */
+public record AlterTable(
+        ObjectType type, QualifiedName table, boolean ifExists, List<AlterTableAction> actions, Position position)
         implements Statement {
+    public AlterTable {
+        actions = List.copyOf(actions);
+    }
 
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {

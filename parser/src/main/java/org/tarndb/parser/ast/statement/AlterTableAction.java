@@ -11,6 +11,11 @@ import org.tarndb.parser.ast.type.TypeName;
 /** The action of an ALTER TABLE statement. */
 public sealed interface AlterTableAction extends Node {
 
+    /** An action of the form {@code ALTER [COLUMN] column ...}. */
+    sealed interface AlterColumn extends AlterTableAction {
+        Identifier column();
+    }
+
     /** {@code ADD [COLUMN] [IF NOT EXISTS] column}. */
     record AddColumn(ColumnDefinition column, boolean ifNotExists, Position position) implements AlterTableAction {}
 
@@ -19,19 +24,39 @@ public sealed interface AlterTableAction extends Node {
             implements AlterTableAction {}
 
     /** {@code ALTER [COLUMN] column SET DEFAULT value}. */
-    record SetDefault(Identifier column, Expression value, Position position) implements AlterTableAction {}
+    record SetDefault(Identifier column, Expression value, Position position) implements AlterColumn {}
 
     /** {@code ALTER [COLUMN] column DROP DEFAULT}. */
-    record DropDefault(Identifier column, Position position) implements AlterTableAction {}
+    record DropDefault(Identifier column, Position position) implements AlterColumn {}
 
     /** {@code ALTER [COLUMN] column SET NOT NULL}. */
-    record SetNotNull(Identifier column, Position position) implements AlterTableAction {}
+    record SetNotNull(Identifier column, Position position) implements AlterColumn {}
 
     /** {@code ALTER [COLUMN] column DROP NOT NULL}. */
-    record DropNotNull(Identifier column, Position position) implements AlterTableAction {}
+    record DropNotNull(Identifier column, Position position) implements AlterColumn {}
 
-    /** {@code ALTER [COLUMN] column SET DATA TYPE type}. */
-    record SetDataType(Identifier column, TypeName type, Position position) implements AlterTableAction {}
+    /** {@code ALTER [COLUMN] column SET DATA TYPE type [USING expression]}. */
+    record SetDataType(
+            Identifier column, TypeName type, @Nullable Expression using, Position position) implements AlterColumn {}
+
+    /** {@code ALTER [COLUMN] column ADD GENERATED ... AS IDENTITY}. */
+    record AddIdentity(Identifier column, ColumnDefinition.Identity identity, Position position)
+            implements AlterColumn {}
+
+    /** {@code ALTER [COLUMN] column {SET GENERATED ... | SET option | RESTART} ...}. */
+    record AlterIdentity(Identifier column, @Nullable Boolean always, List<SequenceOption> options, Position position)
+            implements AlterColumn {
+        public AlterIdentity {
+            options = List.copyOf(options);
+        }
+    }
+
+    /** {@code ALTER [COLUMN] column DROP {IDENTITY | EXPRESSION} [IF EXISTS]}. */
+    record DropGeneration(Identifier column, boolean identity, boolean ifExists, Position position)
+            implements AlterColumn {}
+
+    /** {@code ALTER [COLUMN] column SET EXPRESSION AS (value)}. */
+    record SetExpression(Identifier column, Expression value, Position position) implements AlterColumn {}
 
     /** {@code SET (name = value, ...)}. */
     record SetOptions(List<Option> options, Position position) implements AlterTableAction {
@@ -39,9 +64,6 @@ public sealed interface AlterTableAction extends Node {
             options = List.copyOf(options);
         }
     }
-
-    /** {@code RENAME TO newName}. */
-    record RenameTable(Identifier newName, Position position) implements AlterTableAction {}
 
     /** {@code RENAME [COLUMN] column TO newName}. */
     record RenameColumn(Identifier column, Identifier newName, Position position) implements AlterTableAction {}

@@ -28,12 +28,12 @@ public record ColumnDefinition(
         constraints = List.copyOf(constraints);
     }
 
-    /** {@code GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY [(START WITH n INCREMENT BY m)]}. */
-    public record Identity(
-            boolean always,
-            @Nullable Long startWith,
-            @Nullable Long incrementBy,
-            Position position) implements Node {}
+    /** {@code GENERATED {ALWAYS | BY DEFAULT} AS IDENTITY [(options)]}. */
+    public record Identity(boolean always, List<SequenceOption> options, Position position) implements Node {
+        public Identity {
+            options = List.copyOf(options);
+        }
+    }
 
     /** The NULL or NOT NULL clause. */
     public enum Nullability {

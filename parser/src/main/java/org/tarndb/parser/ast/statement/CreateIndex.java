@@ -11,7 +11,7 @@ import org.tarndb.parser.ast.query.SortItem;
 /**
  * A CREATE INDEX statement.
  *
- * @param name the index name, optionally qualified with the table's schema
+ * @param name the index name, optionally qualified with the table's schema, or null to generate one
  * @param keys the key columns and expressions, in order
  * @param nullsDistinct false if NULLS NOT DISTINCT is specified
  * @param where the predicate of a partial index, or null
@@ -19,7 +19,7 @@ import org.tarndb.parser.ast.query.SortItem;
  * @param nowait whether to return as soon as the build has started
  */
 public record CreateIndex(
-        QualifiedName name,
+        @Nullable QualifiedName name,
         boolean unique,
         boolean ifNotExists,
         QualifiedName table,

@@ -13,6 +13,8 @@ import org.tarndb.parser.ast.QualifiedName;
  */
 public record CreateTable(
         QualifiedName name,
+        boolean temporary,
+        @Nullable OnCommit onCommit,
         boolean ifNotExists,
         List<ColumnDefinition> columns,
         List<TableConstraint> constraints,

@@ -10,6 +10,8 @@ import org.tarndb.parser.ast.query.Query;
 /** {@code CREATE TABLE name [(columns)] AS query [WITH [NO] DATA]}. */
 public record CreateTableAs(
         QualifiedName name,
+        boolean temporary,
+        @Nullable OnCommit onCommit,
         boolean ifNotExists,
         List<Identifier> columns,
         Query query,

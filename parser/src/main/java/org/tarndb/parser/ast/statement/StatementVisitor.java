@@ -11,13 +11,19 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitAlterPublication(AlterPublication node);
 
+    R visitAlterSequence(AlterSequence node);
+
     R visitAlterTable(AlterTable node);
+
+    R visitAnalyze(Analyze node);
 
     R visitBackup(Backup node);
 
     R visitCheckTable(CheckTable node);
 
     R visitCheckpoint(Checkpoint node);
+
+    R visitComment(Comment node);
 
     R visitCommit(Commit node);
 
@@ -27,21 +33,21 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitCreateSchema(CreateSchema node);
 
+    R visitCreateSequence(CreateSequence node);
+
     R visitCreateTable(CreateTable node);
 
     R visitCreateTableAs(CreateTableAs node);
 
     R visitCreateTag(CreateTag node);
 
+    R visitCreateView(CreateView node);
+
     R visitDelete(Delete node);
 
-    R visitDropIndex(DropIndex node);
+    R visitDrop(Drop node);
 
     R visitDropPublication(DropPublication node);
-
-    R visitDropSchema(DropSchema node);
-
-    R visitDropTable(DropTable node);
 
     R visitDropTag(DropTag node);
 
@@ -65,7 +71,7 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitReleaseSavepoint(ReleaseSavepoint node);
 
-    R visitRenameIndex(RenameIndex node);
+    R visitRename(Rename node);
 
     R visitRollback(Rollback node);
 

@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code TRUNCATE [TABLE] t, ...}. */
-public record Truncate(List<QualifiedName> tables, Position position) implements Statement {
+/** {@code TRUNCATE [TABLE] t, ... [RESTART IDENTITY] [CASCADE]}. */
+public record Truncate(List<QualifiedName> tables, boolean restartIdentity, DropBehavior behavior, Position position)
+        implements Statement {
     public Truncate {
         tables = List.copyOf(tables);
     }

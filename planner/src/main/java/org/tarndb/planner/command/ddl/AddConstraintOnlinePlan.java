@@ -7,11 +7,10 @@ import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.TableConstraint;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,15 +26,13 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     private final TableConstraint constraint;
     private final boolean nowait;
     private final BuildSettings settings;
-    private final String schema;
 
     private AddConstraintOnlinePlan(
-            AlterTable node, TableConstraint constraint, boolean nowait, BuildSettings settings, String schema) {
+            AlterTable node, TableConstraint constraint, boolean nowait, BuildSettings settings) {
         this.node = node;
         this.constraint = constraint;
         this.nowait = nowait;
         this.settings = settings;
-        this.schema = schema;
     }
 
     /**
@@ -43,8 +40,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
      *
      * @throws TarnException FEATURE_NOT_SUPPORTED for a primary key or a check constraint
      */
-    static AddConstraintOnlinePlan of(
-            AlterTable node, AlterTableAction.AddConstraint add, OnlineClause online, String schema) {
+    static AddConstraintOnlinePlan of(AlterTable node, AlterTableAction.AddConstraint add, OnlineClause online) {
         TableConstraint constraint = add.constraint();
         if (constraint instanceof TableConstraint.PrimaryKey) {
             throw unsupportedOnline("primary key", online, "Omit ONLINE, or add a unique constraint ONLINE instead.")
@@ -54,7 +50,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
             throw unsupportedOnline("check constraint", online, "Omit ONLINE.");
         }
         return new AddConstraintOnlinePlan(
-                node, constraint, online.nowait(), IndexOptions.ofNewIndex(online.options(), true), schema);
+                node, constraint, online.nowait(), IndexOptions.ofNewIndex(online.options(), true));
     }
 
     private static TarnException unsupportedOnline(String constraintType, OnlineClause online, String hint) {
@@ -70,7 +66,7 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         OnlineBuilds.requireNoTransaction(session, "ALTER TABLE ... ADD CONSTRAINT ... ONLINE");
-        if (node.ifExists() && session.view().catalog().table(ObjectNames.resolve(node.table(), schema)) == null) {
+        if (node.ifExists() && DdlContext.names(session).find(node.table()) == null) {
             return null;
         }
         IndexBuild build = OnlineBuilds.startWithRetry(session, () -> start(session));
@@ -81,14 +77,13 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     }
 
     private IndexBuild start(SessionControl session) {
-        Catalog catalog = session.view().catalog();
-        TableDef table = ObjectNames.require(node.table(), schema, catalog);
-        ConstraintNames names = new ConstraintNames(table.name(), catalog);
-        ConstraintSpecs specs = new ConstraintSpecs(table.name(), table.columns(), names, schema);
+        NameResolver names = DdlContext.names(session);
+        TableDef table = names.requireTable(node.table());
+        ConstraintSpecs specs = new ConstraintSpecs(table, names.catalog());
         if (constraint instanceof TableConstraint.ForeignKey key) {
             return session.database()
                     .builds()
-                    .startForeignKey(table, specs.foreignKey(key), settings.toOptions(), session.cancellation());
+                    .startForeignKey(table, specs.foreignKey(key, names), settings.toOptions(), session.cancellation());
         }
         if (constraint instanceof TableConstraint.Unique unique) {
             return session.database()

@@ -2,227 +2,356 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
-import org.tarndb.planner.analyzer.DefaultBinder;
-import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.constraint.BoundRowExpression;
+import org.tarndb.planner.constraint.CompiledRowExpression;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ColumnDef.Generation;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableAlteration;
 
-/** Executor of one ALTER TABLE action inside the session's transaction. */
+/** Executor of one ALTER TABLE action on a locked table. */
 final class AlterTableExecutor {
-    private final StatementScope scope;
-    private final StatementContext context;
+    private final DdlContext ddl;
     private final TableDef table;
-    private final String schema;
+    private final ColumnDefinitions columns;
 
-    /**
-     * Creates an executor.
-     *
-     * @param schema the schema for unqualified names of referenced tables
-     */
-    AlterTableExecutor(StatementScope scope, StatementContext context, TableDef table, String schema) {
-        this.scope = scope;
-        this.context = context;
+    private AlterTableExecutor(DdlContext ddl, TableDef table) {
+        this.ddl = ddl;
         this.table = table;
-        this.schema = schema;
+        this.columns = new ColumnDefinitions(ddl, table.name());
     }
 
-    void run(AlterTableAction action) {
-        if (action instanceof AlterTableAction.AddColumn add) {
-            addColumn(add);
-        } else if (action instanceof AlterTableAction.AddConstraint add) {
-            addConstraints(table, List.of(add.constraint()));
-        } else if (action instanceof AlterTableAction.DropColumn drop) {
-            dropColumn(drop);
-        } else if (action instanceof AlterTableAction.RenameColumn rename) {
-            renameColumn(rename);
-        } else if (action instanceof AlterTableAction.RenameConstraint rename) {
-            scope.schema()
-                    .renameConstraint(
-                            table, rename.constraint().text(), rename.newName().text());
-        } else if (action instanceof AlterTableAction.RenameTable rename) {
-            TableName name =
-                    new TableName(table.name().schema(), rename.newName().text());
-            scope.schema()
-                    .alterTable(table, new TableAlteration.Rename(name, StoredExpressions.unqualifyChecks(table)));
-        } else if (action instanceof AlterTableAction.SetDataType setType) {
-            changeType(setType);
-        } else {
-            changeColumn(action);
+    /** Runs all actions of a statement. */
+    static void execute(DdlContext ddl, AlterTable node) {
+        SchemaObject target = ddl.lockToAlter(node.table(), node.type(), node.ifExists());
+        if (target == null) {
+            return;
+        }
+        rejectChainedConversions(node);
+        for (AlterTableAction action : node.actions().stream()
+                .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
+                .toList()) {
+            SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
+            if (action instanceof AlterTableAction.RenameColumn rename) {
+                renameColumn(ddl, current, rename);
+            } else if (current instanceof TableDef table) {
+                new AlterTableExecutor(ddl, table).run(action);
+            } else {
+                throw errorAt(
+                        action, ErrorCode.WRONG_OBJECT_TYPE, "this action cannot be performed on " + target.describe());
+            }
         }
     }
 
-    private String qualify(String column) {
-        return table.name() + "." + column;
+    /** Returns the order in which PostgreSQL runs an action, regardless of its position in the statement. */
+    private static int pass(AlterTableAction action) {
+        if (action instanceof AlterTableAction.DropColumn
+                || action instanceof AlterTableAction.DropConstraint
+                || action instanceof AlterTableAction.DropDefault
+                || action instanceof AlterTableAction.DropNotNull
+                || action instanceof AlterTableAction.DropGeneration) {
+            return 0;
+        }
+        if (action instanceof AlterTableAction.SetDataType) {
+            return 1;
+        }
+        if (action instanceof AlterTableAction.AddColumn) {
+            return 2;
+        }
+        return action instanceof AlterTableAction.SetNotNull
+                        || (action instanceof AlterTableAction.AddConstraint add
+                                && !(add.constraint() instanceof TableConstraint.ForeignKey))
+                ? 3
+                : 4;
+    }
+
+    /** Conversions run one after another, so a later one cannot see the original values as it would in PostgreSQL. */
+    private static void rejectChainedConversions(AlterTable node) {
+        Set<String> converted = new HashSet<>();
+        for (AlterTableAction action : node.actions()) {
+            if (action instanceof AlterTableAction.SetDataType change
+                    && ((change.using() != null
+                                    && !Collections.disjoint(converted, StoredExpressions.columnsOf(change.using())))
+                            || !converted.add(change.column().text()))) {
+                throw StatementErrors.unsupported("using a column whose type the same statement changes", action);
+            }
+        }
+    }
+
+    private static void renameColumn(DdlContext ddl, SchemaObject relation, AlterTableAction.RenameColumn rename) {
+        int ordinal = NameResolver.requireColumn(relation, rename.column());
+        requireNewColumn(relation, rename.newName());
+        Catalog before = ddl.catalog();
+        ddl.dependencies().renameColumn(relation, ordinal, rename.newName().text());
+        ddl.moveComment(
+                before,
+                ObjectAddress.column(relation, rename.column().text()),
+                rename.newName().text());
+    }
+
+    private static void requireNewColumn(SchemaObject relation, Identifier name) {
+        if (relation.ordinalOf(name.text()) >= 0) {
+            throw errorAt(
+                    name, ErrorCode.DUPLICATE_COLUMN, Dependencies.describe(relation, name.text()) + " already exists");
+        }
+    }
+
+    private void run(AlterTableAction action) {
+        if (action instanceof AlterTableAction.AddColumn add) {
+            addColumn(add);
+        } else if (action instanceof AlterTableAction.AddConstraint add) {
+            addConstraints(List.of(add.constraint()));
+        } else if (action instanceof AlterTableAction.DropColumn drop) {
+            if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
+                NameResolver.requireColumn(table, drop.column());
+                ddl.dependencies().dropColumn(table, drop.column().text(), drop.behavior() == DropBehavior.CASCADE);
+            }
+        } else if (action instanceof AlterTableAction.DropConstraint drop) {
+            if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
+                ddl.dependencies().dropConstraint(table, drop.name().text(), drop.behavior() == DropBehavior.CASCADE);
+            }
+        } else if (action instanceof AlterTableAction.RenameConstraint rename) {
+            ObjectCommands.renameConstraint(
+                    ddl, table, rename.constraint().text(), rename.newName().text());
+        } else if (action instanceof AlterTableAction.SetOptions set) {
+            ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
+        } else if (action instanceof AlterTableAction.AlterColumn alter) {
+            alterColumn(alter, table.columns().get(NameResolver.requireColumn(table, alter.column())));
+        }
+        columns.assignSequences(table);
+    }
+
+    private TableDef alter(TableAlteration alteration) {
+        return ddl.schema().alterTable(ddl.current(table), alteration);
+    }
+
+    private void change(ColumnDef column) {
+        alter(new TableAlteration.ChangeColumn(ddl.current(table).ordinalOf(column.name()), column));
+    }
+
+    /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
+    private void convert(ColumnDef column, @Nullable Expr value) {
+        TableDef current = ddl.current(table);
+        StatementContext context = ddl.session().context();
+        TableAlteration.Using using = null;
+        if (value != null) {
+            CompiledRowExpression compiled = new BoundRowExpression(
+                            value,
+                            IntStream.range(0, current.columns().size()).boxed().toList())
+                    .compile();
+            using = new TableAlteration.Using(value.type(), row -> compiled.evaluate(current.layout(), row, context));
+        }
+        alter(new TableAlteration.ChangeType(
+                current.ordinalOf(column.name()),
+                column.type(),
+                context.session().zone(),
+                using));
     }
 
     private void addColumn(AlterTableAction.AddColumn add) {
         ColumnDefinition node = add.column();
-        if (table.ordinalOf(node.name().text()) >= 0) {
-            if (add.ifNotExists()) {
-                return;
-            }
-            throw duplicate(node.name());
-        }
-        boolean isKey = node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance);
-        ColumnDef column = TableSpecBuilder.column(table.name(), node, isKey);
-        TableDef altered =
-                scope.schema().alterTable(table, new TableAlteration.AddColumn(column, defaultValue(column)));
-        addConstraints(altered, node.constraints());
-    }
-
-    /** Evaluates a new column's default once. All existing rows get this value. */
-    private @Nullable Object defaultValue(ColumnDef column) {
-        Expr value = DefaultBinder.require(column);
-        return Casts.assign(
-                ExprCompiler.compile(value).value(context),
-                value.type(),
-                column.type(),
-                qualify(column.name()),
-                context.session().zone());
-    }
-
-    private TarnException duplicate(Identifier name) {
-        return errorAt(
-                name,
-                ErrorCode.DUPLICATE_COLUMN,
-                "column \"" + name + "\" of table \"" + table.name() + "\" already exists");
-    }
-
-    private void dropColumn(AlterTableAction.DropColumn drop) {
-        if (drop.ifExists() && table.ordinalOf(drop.column().text()) < 0) {
+        if (add.ifNotExists() && table.ordinalOf(node.name().text()) >= 0) {
             return;
         }
-        int ordinal = ObjectNames.requireColumn(table, drop.column());
-        boolean cascade = drop.behavior() == DropBehavior.CASCADE;
-        List<String> checks = StoredExpressions.checksReferencing(table, ordinal);
-        if (!cascade && !checks.isEmpty()) {
-            throw StoredExpressions.dependentChecksError(
-                    table, ordinal, checks, "Drop the constraints first, or use DROP COLUMN ... CASCADE.");
+        requireNewColumn(table, node.name());
+        ColumnDef column = columns.define(node, false);
+        Expr value = node.generatedAs() != null
+                ? columns.bindGenerated(node.generatedAs(), table, column)
+                : bindDefault(column);
+        if (column.isGenerated() || Exprs.isVolatile(value)) {
+            alter(new TableAlteration.AddColumn(column.withNullable(true), null));
+            convert(column, value);
+            change(column);
+        } else {
+            StatementContext context = ddl.session().context();
+            alter(new TableAlteration.AddColumn(
+                    column,
+                    Casts.assign(
+                            ExprCompiler.compile(value).value(context),
+                            value.type(),
+                            column.type(),
+                            table.name() + "." + column.name(),
+                            context.session().zone())));
         }
-        scope.schema().alterTable(table, new TableAlteration.DropColumn(ordinal, checks, cascade));
+        ddl.dependencies().updateViews(table, ddl.current(table));
+        addConstraints(node.constraints());
     }
 
-    private void renameColumn(AlterTableAction.RenameColumn rename) {
-        int ordinal = ObjectNames.requireColumn(table, rename.column());
-        Identifier name = rename.newName();
-        if (table.ordinalOf(name.text()) >= 0) {
-            throw duplicate(name);
-        }
-        scope.schema()
-                .alterTable(
-                        table,
-                        new TableAlteration.ChangeColumn(
-                                ordinal,
-                                table.columns().get(ordinal).withName(name.text()),
-                                StoredExpressions.renameInChecks(table, ordinal, name),
-                                StoredExpressions.renameInIndexes(table, ordinal, name)));
+    private Expr bindDefault(ColumnDef column) {
+        return columns.bind(
+                new SqlParser().parseExpression(Objects.requireNonNullElse(column.defaultSql(), "NULL")),
+                null,
+                column,
+                "DEFAULT expressions");
     }
 
-    private void changeType(AlterTableAction.SetDataType setType) {
-        int ordinal = ObjectNames.requireColumn(table, setType.column());
-        ColumnDef column = table.columns().get(ordinal);
-        SqlType type = TypeNames.toSqlType(setType.type());
-        if (column.type().equals(type)) {
+    private void alterColumn(AlterTableAction.AlterColumn action, ColumnDef column) {
+        if (action instanceof AlterTableAction.SetDataType set) {
+            changeType(set, column);
+        } else if (action instanceof AlterTableAction.SetDefault || action instanceof AlterTableAction.DropDefault) {
+            require(
+                    column.generation() == Generation.NONE,
+                    action,
+                    ErrorCode.SYNTAX_ERROR,
+                    "is an identity or generated column");
+            change(
+                    action instanceof AlterTableAction.SetDefault set
+                            ? columns.withDefault(column, set.value())
+                            : column.withDefault(null));
+        } else if (action instanceof AlterTableAction.SetNotNull) {
+            change(column.withNullable(false));
+        } else if (action instanceof AlterTableAction.DropNotNull) {
+            require(!column.isIdentity(), action, ErrorCode.SYNTAX_ERROR, "is an identity column");
+            change(column.withNullable(true));
+        } else if (action instanceof AlterTableAction.AddIdentity add) {
+            addIdentity(add, column);
+        } else if (action instanceof AlterTableAction.AlterIdentity alter) {
+            alterIdentity(alter, column);
+        } else if (action instanceof AlterTableAction.DropGeneration drop) {
+            dropGeneration(drop, column);
+        } else if (action instanceof AlterTableAction.SetExpression set) {
+            require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
+            convert(column, columns.bindGenerated(set.value(), table, column));
+            change(column.withDefault(ddl.store(set.value(), table.name())));
+        }
+    }
+
+    private void addIdentity(AlterTableAction.AddIdentity add, ColumnDef column) {
+        require(
+                !column.nullable(),
+                add,
+                ErrorCode.OBJECT_NOT_IN_STATE,
+                "must be declared NOT NULL before identity can be added");
+        require(column.defaultSql() == null, add, ErrorCode.OBJECT_NOT_IN_STATE, "already has a default value");
+        require(
+                ddl.catalog().sequenceOf(table, column.name()) == null,
+                add,
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "still owns a sequence, which must be dropped first");
+        change(columns.withIdentity(column, add.identity()));
+    }
+
+    private void alterIdentity(AlterTableAction.AlterIdentity alter, ColumnDef column) {
+        require(column.isIdentity(), alter, ErrorCode.OBJECT_NOT_IN_STATE, "is not an identity column");
+        new SequenceCommands(ddl, alter.options())
+                .reject(SequenceOption.Kind.AS, SequenceOption.Kind.OWNED_BY, SequenceOption.Kind.SEQUENCE_NAME)
+                .alter(sequenceOf(column), column.type());
+        if (alter.always() != null) {
+            change(column.withGeneration(ColumnDefinitions.identity(alter.always())));
+        }
+    }
+
+    private void dropGeneration(AlterTableAction.DropGeneration drop, ColumnDef column) {
+        if (drop.identity() ? !column.isIdentity() : !column.isGenerated()) {
+            require(
+                    drop.ifExists(),
+                    drop,
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    drop.identity() ? "is not an identity column" : "is not a generated column");
             return;
         }
-        if (!Coercions.isAllowed(column.type(), type, Coercions.Context.ASSIGNMENT)) {
+        change(column.withGeneration(Generation.NONE).withDefault(null));
+        if (drop.identity()) {
+            ddl.dependencies().drop(List.of(sequenceOf(column)), false);
+        }
+    }
+
+    private SequenceDef sequenceOf(ColumnDef identity) {
+        return Objects.requireNonNull(ddl.catalog().sequenceOf(table, identity.name()));
+    }
+
+    private void changeType(AlterTableAction.SetDataType set, ColumnDef before) {
+        ColumnDef column = before.withType(columns.type(set.type()));
+        Expression using = set.using();
+        require(
+                ddl.dependencies()
+                                .viewsUsing(ObjectAddress.column(table, column.name()))
+                                .isEmpty()
+                        && StoredExpressions.generatedFrom(table, column.name()).isEmpty(),
+                set,
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "is used by a view or a generated column, so its type cannot change");
+        require(
+                using == null || !column.isGenerated(),
+                set,
+                ErrorCode.INVALID_DEFINITION,
+                "is generated, so USING is not allowed");
+        if (column.isIdentity()) {
+            new SequenceCommands(ddl, List.of()).alter(sequenceOf(column), column.type());
+        }
+        boolean assignable = Coercions.isAllowed(before.type(), column.type(), Coercions.Context.ASSIGNMENT);
+        require(
+                assignable || using != null,
+                set,
+                ErrorCode.DATATYPE_MISMATCH,
+                "cannot be cast automatically to type " + column.type() + " without a USING clause");
+        require(
+                assignable || column.defaultSql() == null,
+                set,
+                ErrorCode.DATATYPE_MISMATCH,
+                "has a default that cannot be cast automatically to type " + column.type());
+        if (!column.isGenerated()) {
+            bindDefault(column);
+        }
+        StoredExpressions.validateIndexes(table, table.ordinalOf(column.name()), column.type());
+        convert(column, using == null ? null : columns.bind(using, table, column, "transform expressions"));
+    }
+
+    private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
+        if (!condition) {
             throw errorAt(
-                    setType,
-                    ErrorCode.DATATYPE_MISMATCH,
-                    "column \"" + qualify(column.name()) + "\" cannot be cast automatically from type " + column.type()
-                            + " to type " + type);
+                    action, code, Dependencies.describe(table, action.column().text()) + " " + problem);
         }
-        List<String> checks = StoredExpressions.checksReferencing(table, ordinal);
-        if (!checks.isEmpty()) {
-            throw StoredExpressions.dependentChecksError(
-                    table, ordinal, checks, "Drop the constraints, alter the column, and add them again.");
-        }
-        StoredExpressions.validateIndexes(table, ordinal, type);
-        String defaultSql = column.defaultSql();
-        if (defaultSql != null) {
-            TableSpecBuilder.validateDefault(new SqlParser().parseExpression(defaultSql), type, qualify(column.name()));
-        }
-        scope.schema()
-                .alterTable(
-                        table,
-                        new TableAlteration.ChangeType(
-                                ordinal, type, context.session().zone()));
-    }
-
-    private void changeColumn(AlterTableAction action) {
-        Identifier name = columnOf(action);
-        int ordinal = ObjectNames.requireColumn(table, name);
-        ColumnDef column = applyAction(action, table.columns().get(ordinal));
-        scope.schema().alterTable(table, new TableAlteration.ChangeColumn(ordinal, column));
-    }
-
-    private static Identifier columnOf(AlterTableAction action) {
-        if (action instanceof AlterTableAction.SetDefault set) {
-            return set.column();
-        }
-        if (action instanceof AlterTableAction.DropDefault drop) {
-            return drop.column();
-        }
-        if (action instanceof AlterTableAction.SetNotNull set) {
-            return set.column();
-        }
-        if (action instanceof AlterTableAction.DropNotNull drop) {
-            return drop.column();
-        }
-        throw TarnException.internal("unexpected ALTER TABLE action: " + action.getClass());
-    }
-
-    private ColumnDef applyAction(AlterTableAction action, ColumnDef column) {
-        if (action instanceof AlterTableAction.SetDefault set) {
-            return column.withDefault(
-                    TableSpecBuilder.validateDefault(set.value(), column.type(), qualify(column.name())));
-        }
-        if (action instanceof AlterTableAction.DropDefault) {
-            return column.withDefault(null);
-        }
-        return column.withNullable(action instanceof AlterTableAction.DropNotNull);
     }
 
     /** Adds constraints and validates them against the existing rows. */
-    private void addConstraints(TableDef target, List<TableConstraint> constraints) {
-        ConstraintNames names = new ConstraintNames(target.name(), scope.view().catalog());
-        ConstraintSpecs specs = new ConstraintSpecs(target.name(), target.columns(), names, schema);
-        TableDef current = target;
+    private void addConstraints(List<TableConstraint> constraints) {
+        ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
         for (TableConstraint constraint : constraints) {
             if (constraint instanceof TableConstraint.PrimaryKey key) {
-                List<Integer> ordinals = specs.ordinals(key.columns(), "primary key");
-                String name = names.primaryKey(key.name());
-                current = scope.schema().alterTable(current, new TableAlteration.ChangePrimaryKey(ordinals, name));
+                alter(new TableAlteration.ChangePrimaryKey(
+                        specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key)));
             }
         }
         for (TableConstraint constraint : constraints) {
+            TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                scope.schema().addCheck(current, specs.check(check));
+                ddl.schema().addCheck(current, specs.check(check, ddl));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                scope.schema().addForeignKey(current, specs.foreignKey(key));
+                ddl.schema().addForeignKey(current, specs.foreignKey(key, ddl.names()));
             } else if (constraint instanceof TableConstraint.Unique unique) {
-                scope.schema().addUnique(current, specs.unique(unique));
+                ddl.schema().addUnique(current, specs.unique(unique));
             }
         }
     }

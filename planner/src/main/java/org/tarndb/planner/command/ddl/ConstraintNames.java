@@ -5,17 +5,18 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
- * Allocator of constraint names for one table. Unnamed constraints get PostgreSQL-style names such as {@code t_pkey},
- * {@code t_a_b_key}, {@code t_check} and {@code t_a_b_fkey}.
+ * Allocator of names for the constraints, indexes and sequences of one table. It generates the same names as
+ * PostgreSQL, such as {@code t_pkey} and {@code t_a_b_fkey}, because migration scripts refer to them.
  */
 final class ConstraintNames {
+    private static final int MAX_GENERATED_LENGTH = 63;
+
     private final TableName table;
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
@@ -25,48 +26,40 @@ final class ConstraintNames {
         this.catalog = catalog;
     }
 
-    String primaryKey(@Nullable Identifier explicitName) {
-        return explicitName == null ? generate(table.name() + "_pkey") : reserve(explicitName);
-    }
-
-    String unique(@Nullable Identifier explicitName, List<String> columns) {
-        return explicitName == null
-                ? generate(table.name() + "_" + String.join("_", columns) + "_key")
-                : reserve(explicitName);
-    }
-
-    String check(@Nullable Identifier explicitName) {
-        return explicitName == null ? generate(table.name() + "_check") : reserve(explicitName);
-    }
-
-    String foreignKey(@Nullable Identifier explicitName, List<String> columns) {
-        return explicitName == null
-                ? generate(table.name() + "_" + String.join("_", columns) + "_fkey")
-                : reserve(explicitName);
-    }
-
-    private String reserve(Identifier explicitName) {
-        if (!taken.add(explicitName.text())) {
-            throw errorAt(
-                    explicitName,
-                    ErrorCode.DUPLICATE_OBJECT,
-                    "constraint \"" + explicitName + "\" specified more than once");
+    void reserve(Identifier name) {
+        if (!taken.add(name.text())) {
+            throw errorAt(name, ErrorCode.DUPLICATE_OBJECT, "constraint \"" + name + "\" specified more than once");
         }
-        return explicitName.text();
     }
 
-    /** Reserves an unused name, appending a number to {@code base} if necessary. */
-    private String generate(String base) {
-        String name = base;
+    /** Reserves an unused name, appending a number to the suffix if necessary. */
+    String generate(List<String> columns, String suffix) {
+        String joined = String.join("_", columns);
+        String name = compose(joined, suffix);
         for (int i = 1; isTaken(name); i++) {
-            name = base + i;
+            name = compose(joined, suffix + i);
         }
         taken.add(name);
         return name;
     }
 
+    /** Joins the parts, shortening the longer of the first two until the name fits. */
+    private String compose(String columns, String suffix) {
+        String separator = columns.isEmpty() ? "" : "_";
+        int tableEnd = table.name().length();
+        int columnsEnd = columns.length();
+        while (tableEnd + separator.length() + columnsEnd + 1 + suffix.length() > MAX_GENERATED_LENGTH) {
+            if (tableEnd > columnsEnd) {
+                tableEnd = table.name().offsetByCodePoints(tableEnd, -1);
+            } else {
+                columnsEnd = columns.offsetByCodePoints(columnsEnd, -1);
+            }
+        }
+        return table.name().substring(0, tableEnd) + separator + columns.substring(0, columnsEnd) + "_" + suffix;
+    }
+
     private boolean isTaken(String name) {
         TableName qualified = new TableName(table.schema(), name);
-        return taken.contains(name) || catalog.index(qualified) != null || catalog.tableOfConstraint(qualified) != null;
+        return taken.contains(name) || catalog.isNameInUse(qualified) || catalog.tableOfConstraint(qualified) != null;
     }
 }

@@ -2,45 +2,53 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 
 /** Converter from the constraint clauses of a new or existing table to validated specifications. */
 final class ConstraintSpecs {
-    private final TableName table;
-    private final List<ColumnDef> columns;
+    private final TableDef table;
     private final ConstraintNames names;
-    private final String schema;
 
-    /**
-     * Creates a converter for constraint definitions.
-     *
-     * @param schema the schema for unqualified names of referenced tables
-     */
-    ConstraintSpecs(TableName table, List<ColumnDef> columns, ConstraintNames names, String schema) {
+    ConstraintSpecs(TableDef table, Catalog catalog) {
         this.table = table;
-        this.columns = columns;
-        this.names = names;
-        this.schema = schema;
+        this.names = new ConstraintNames(table.name(), catalog);
+    }
+
+    /** Rejects repeated names and keeps generated names from colliding with the explicit ones. */
+    void reserveNames(List<TableConstraint> constraints) {
+        constraints.stream()
+                .flatMap(constraint -> Stream.ofNullable(constraint.name()))
+                .forEach(names::reserve);
+    }
+
+    String primaryKeyName(TableConstraint.@Nullable PrimaryKey node) {
+        return name(node == null ? null : node.name(), List.of(), "pkey");
+    }
+
+    private String name(@Nullable Identifier explicit, List<String> columns, String suffix) {
+        return explicit == null ? names.generate(columns, suffix) : explicit.text();
     }
 
     IndexSpec unique(TableConstraint.Unique node) {
@@ -48,32 +56,62 @@ final class ConstraintSpecs {
                 .map(ordinal -> new IndexColumn(ordinal, false, false))
                 .toList();
         return new IndexSpec(
-                names.unique(node.name(), texts(node.columns())),
+                name(node.name(), texts(node.columns()), "key"),
                 new IndexShape(parts, true).withNullsDistinct(node.nullsDistinct()),
                 true,
                 Collections.emptySortedMap());
     }
 
-    CheckDef check(TableConstraint.Check node) {
-        CheckCondition.compile(
-                node.condition(), TableDef.builder(0, table).columns(columns).build());
-        return new CheckDef(names.check(node.name()), SqlPrinter.print(node.condition()));
+    CheckDef check(TableConstraint.Check node, DdlContext ddl) {
+        CheckCondition.compile(node.condition(), table);
+        List<String> columns = List.copyOf(StoredExpressions.columnsOf(node.condition()));
+        return new CheckDef(
+                name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),
+                ddl.store(node.condition(), table.name()));
     }
 
-    ForeignKeySpec foreignKey(TableConstraint.ForeignKey node) {
-        if (node.match() != MatchType.SIMPLE) {
+    ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {
+        if (node.match() == MatchType.PARTIAL
+                || (node.match() == MatchType.FULL && node.columns().size() > 1)) {
             throw StatementErrors.unsupported("MATCH " + node.match(), node);
         }
-        TableSpecBuilder.requireDistinct(node.referencedColumns(), "referenced key");
+        requireDistinct(node.referencedColumns(), "referenced key");
+        rejectActionsOnGeneratedColumns(node);
         return new ForeignKeySpec(
-                names.foreignKey(node.name(), texts(node.columns())),
+                name(node.name(), texts(node.columns()), "fkey"),
                 ordinals(node.columns(), "foreign key"),
-                ObjectNames.resolve(node.table(), schema),
+                resolver.requireTable(node.table()).name(),
                 texts(node.referencedColumns()),
                 action(node.onDelete()),
                 action(node.onUpdate()),
                 node.deferrability() != Deferrability.NOT_DEFERRABLE,
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED);
+    }
+
+    private void rejectActionsOnGeneratedColumns(TableConstraint.ForeignKey node) {
+        Set<ReferentialAction> assigning = Set.of(ReferentialAction.SET_NULL, ReferentialAction.SET_DEFAULT);
+        boolean assigns = assigning.contains(action(node.onDelete()))
+                || assigning.contains(action(node.onUpdate()))
+                || action(node.onUpdate()) == ReferentialAction.CASCADE;
+        if (assigns
+                && ordinals(node.columns(), "foreign key").stream()
+                        .map(table.columns()::get)
+                        .anyMatch(ColumnDef::isGenerated)) {
+            throw errorAt(
+                    node,
+                    ErrorCode.SYNTAX_ERROR,
+                    "invalid action for foreign key constraint containing generated column");
+        }
+    }
+
+    static void requireDistinct(List<Identifier> columns, String clause) {
+        Set<String> seen = new HashSet<>();
+        for (Identifier column : columns) {
+            if (!seen.add(column.text())) {
+                throw errorAt(
+                        column, ErrorCode.DUPLICATE_COLUMN, "column \"" + column + "\" appears twice in " + clause);
+            }
+        }
     }
 
     private static ReferentialAction action(TableConstraint.ReferentialAction action) {
@@ -86,28 +124,14 @@ final class ConstraintSpecs {
         };
     }
 
-    private static List<String> texts(List<Identifier> identifiers) {
+    static List<String> texts(List<Identifier> identifiers) {
         return identifiers.stream().map(Identifier::text).toList();
     }
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {
-        TableSpecBuilder.requireDistinct(identifiers, clause);
-        List<Integer> ordinals = new ArrayList<>();
-        for (Identifier column : identifiers) {
-            ordinals.add(ordinalOf(column, clause));
-        }
-        return ordinals;
-    }
-
-    private int ordinalOf(Identifier column, String clause) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).name().equals(column.text())) {
-                return i;
-            }
-        }
-        throw errorAt(
-                column,
-                ErrorCode.UNDEFINED_COLUMN,
-                "column \"" + column + "\" named in " + clause + " does not exist in table \"" + table + "\"");
+        requireDistinct(identifiers, clause);
+        return identifiers.stream()
+                .map(column -> NameResolver.requireColumn(table, column))
+                .toList();
     }
 }

@@ -2,9 +2,17 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.statement.CreateIndex;
-import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -26,18 +34,18 @@ import org.tarndb.txn.indexbuild.IndexBuild;
  */
 final class CreateIndexPlan implements CommandPlan {
     private final CreateIndex node;
-    private final String schema;
+
     private final BuildSettings settings;
 
-    private CreateIndexPlan(CreateIndex node, String schema, BuildSettings settings) {
+    private CreateIndexPlan(CreateIndex node, BuildSettings settings) {
         this.node = node;
-        this.schema = schema;
+
         this.settings = settings;
     }
 
     /** Creates the plan and validates the build options. */
-    static CreateIndexPlan of(CreateIndex node, String schema) {
-        return new CreateIndexPlan(node, schema, IndexOptions.ofNewIndex(node.options(), node.online()));
+    static CreateIndexPlan of(CreateIndex node) {
+        return new CreateIndexPlan(node, IndexOptions.ofNewIndex(node.options(), node.online()));
     }
 
     @Override
@@ -47,12 +55,11 @@ final class CreateIndexPlan implements CommandPlan {
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        TableDef table = ObjectNames.requireIndexable(
-                node.table(), schema, session.view().catalog());
+        TableDef table = DdlContext.names(session).requireTable(node.table());
         if (node.online()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX ... ONLINE");
         }
-        TableName name = indexName(table);
+        TableName name = indexName(table, session.view().catalog());
         if (skipIfExists(name, session)) {
             return null;
         }
@@ -69,11 +76,10 @@ final class CreateIndexPlan implements CommandPlan {
         try {
             build = OnlineBuilds.start(
                     session,
-                    () -> ObjectNames.requireIndexable(
-                            node.table(), schema, session.view().catalog()),
-                    current -> spec(current, indexName(current)));
+                    () -> DdlContext.names(session).requireTable(node.table()),
+                    current -> spec(current, indexName(current, session.view().catalog())));
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.DUPLICATE_OBJECT && skipIfExists(name, session)) {
+            if (e.code() == ErrorCode.DUPLICATE_TABLE && skipIfExists(name, session)) {
                 return; // Another session created the index first.
             }
             throw e;
@@ -89,10 +95,12 @@ final class CreateIndexPlan implements CommandPlan {
      */
     private boolean skipIfExists(TableName name, SessionControl session) {
         IndexDef index = session.view().catalog().index(name);
-        if (index == null || !node.ifNotExists()) {
+        if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;
         }
-        IndexBuild build = index.isPublic() ? null : session.database().builds().find(name);
+        IndexBuild build = index == null || index.isPublic()
+                ? null
+                : session.database().builds().find(name);
         if (build != null && !node.nowait()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
             build.await(session.cancellation(), session.buildListener()::onProgress);
@@ -101,31 +109,57 @@ final class CreateIndexPlan implements CommandPlan {
     }
 
     private void create(SessionControl session) {
-        session.write(scope -> {
-            Catalog catalog = scope.view().catalog();
-            TableDef table = ObjectNames.requireIndexable(node.table(), schema, catalog);
-            TableName name = indexName(table);
-            if (catalog.index(name) != null) {
-                if (node.ifNotExists()) {
-                    return;
-                }
-                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "index \"" + name + "\" already exists");
+        DdlContext.run(session, ddl -> {
+            TableDef table = ddl.names().requireTable(node.table());
+            TableName name = indexName(table, ddl.catalog());
+            IndexSpec spec = spec(table, name);
+            if (ddl.reserve(name, node.ifNotExists())) {
+                ddl.schema().createIndex(table, spec);
             }
-            scope.schema().createIndex(table, spec(table, name));
         });
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */
-    private TableName indexName(TableDef table) {
-        TableName name = ObjectNames.resolve(node.name(), table.name().schema());
-        if (!name.schema().equals(table.name().schema())) {
+    private TableName indexName(TableDef table, Catalog catalog) {
+        QualifiedName name = node.name();
+        String schema = table.name().schema();
+        if (name == null) {
+            return new TableName(schema, new ConstraintNames(table.name(), catalog).generate(columnNames(), "idx"));
+        }
+        if (!name.isSimple() && !name.texts().equals(List.of(schema, name.last().text()))) {
             throw errorAt(
-                            node.name(),
+                            name,
                             ErrorCode.INVALID_NAME,
                             "index \"" + name + "\" must be in the same schema as table \"" + table.name() + "\"")
                     .withHint("Omit the schema from the index name.");
         }
-        return name;
+        return new TableName(schema, name.last().text());
+    }
+
+    /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
+    private List<String> columnNames() {
+        List<String> names = new ArrayList<>();
+        Stream.concat(
+                        node.keys().stream().map(key -> label(key.expression())),
+                        node.include().stream().map(Identifier::text))
+                .forEach(label -> {
+                    String name = label;
+                    for (int i = 1; names.contains(name); i++) {
+                        name = label + i;
+                    }
+                    names.add(name);
+                });
+        return names;
+    }
+
+    private static String label(Expression key) {
+        if (key instanceof Cast cast) {
+            return label(cast.operand());
+        }
+        if (key instanceof FunctionCall call) {
+            return call.name().last().text();
+        }
+        return key instanceof ColumnReference column ? column.name().last().text() : "expr";
     }
 
     private IndexSpec spec(TableDef table, TableName name) {

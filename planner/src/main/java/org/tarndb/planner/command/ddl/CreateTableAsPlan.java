@@ -1,27 +1,17 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
-
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.CreateTableAs;
-import org.tarndb.planner.analyzer.ObjectNames;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.view.ReadView;
@@ -32,7 +22,7 @@ import org.tarndb.txn.view.ReadView;
  */
 public final class CreateTableAsPlan implements CommandPlan {
     private final CreateTableAs node;
-    private final String schema;
+
     private final List<SqlType> parameterTypes;
     private final QueryPlanner planner;
 
@@ -47,9 +37,9 @@ public final class CreateTableAsPlan implements CommandPlan {
      *
      * @param parameterTypes the parameter types of the source query
      */
-    public CreateTableAsPlan(CreateTableAs node, String schema, List<SqlType> parameterTypes, QueryPlanner planner) {
+    public CreateTableAsPlan(CreateTableAs node, List<SqlType> parameterTypes, QueryPlanner planner) {
         this.node = node;
-        this.schema = schema;
+
         this.parameterTypes = List.copyOf(parameterTypes);
         this.planner = planner;
     }
@@ -66,57 +56,33 @@ public final class CreateTableAsPlan implements CommandPlan {
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        TableName name = ObjectNames.resolve(node.name(), schema);
-        session.write(scope -> {
-            if (!TableSpecBuilder.skipIfExists(
-                    name, node.ifNotExists(), scope.view().catalog())) {
-                create(name, scope, session.context());
+        DdlContext.run(session, ddl -> {
+            TableName name = ddl.nameForCreate(node.name(), node.temporary());
+            if (ddl.reserve(name, node.ifNotExists())) {
+                create(name, ddl);
             }
         });
         return null;
     }
 
-    private void create(TableName name, StatementScope scope, StatementContext context) {
+    private void create(TableName name, DdlContext ddl) {
+        StatementScope scope = ddl.scope();
+        StatementContext context = ddl.session().context();
         QueryPlan query = planner.plan(scope.view(), context);
-        String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).primaryKey(null);
+        String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
-                .createTable(new TableSpec(name, columns(query.columns()), List.of(), primaryKeyName, List.of()));
+                .createTable(new TableSpec(
+                        name,
+                        TableCommands.columnsOf(ddl, query.columns(), node.columns(), node),
+                        List.of(),
+                        primaryKeyName,
+                        List.of()));
+        TableCommands.setOnCommit(ddl, table, node.onCommit());
         if (node.withData()) {
             try (Rows rows = query.open(scope.view(), context)) {
                 insertRows(table, rows, scope, context);
             }
         }
-    }
-
-    private List<ColumnDef> columns(List<ResultColumn> results) {
-        List<Identifier> explicitNames = node.columns();
-        if (!explicitNames.isEmpty() && explicitNames.size() != results.size()) {
-            throw errorAt(
-                    explicitNames.get(0),
-                    ErrorCode.INVALID_DEFINITION,
-                    "query returns " + results.size() + " columns, but " + explicitNames.size()
-                            + " column names were specified");
-        }
-        List<Identifier> names = new ArrayList<>(explicitNames);
-        for (int i = explicitNames.size(); i < results.size(); i++) {
-            names.add(new Identifier(results.get(i).label(), true, node.position()));
-        }
-        TableSpecBuilder.requireDistinct(names, "table definition");
-        List<ColumnDef> columns = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++) {
-            columns.add(new ColumnDef(names.get(i).text(), typeOf(results.get(i)), true, null));
-        }
-        return columns;
-    }
-
-    private static SqlType typeOf(ResultColumn column) {
-        if (column.type().kind() == TypeKind.UNKNOWN) {
-            throw new TarnException(
-                            ErrorCode.INVALID_DEFINITION,
-                            "could not determine data type of column \"" + column.label() + "\"")
-                    .withHint("Use CAST(NULL AS type).");
-        }
-        return column.type();
     }
 
     private static void insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {

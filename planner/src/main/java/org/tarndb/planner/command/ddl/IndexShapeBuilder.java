@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -16,9 +14,8 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
-import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -35,7 +32,6 @@ import org.tarndb.storage.error.TarnException;
  * as normalized SQL text, without column qualifiers or unnecessary quotes.
  */
 final class IndexShapeBuilder {
-    private static final Pattern PLAIN_IDENTIFIER = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private final TableDef table;
 
@@ -94,7 +90,7 @@ final class IndexShapeBuilder {
         int ordinal = RowScope.of(table, null).column(reference.name()) == null
                 ? -1
                 : table.ordinalOf(reference.name().last().text());
-        return ordinal >= 0 ? ordinal : ObjectNames.requireColumn(table, flatten(reference));
+        return ordinal >= 0 ? ordinal : NameResolver.requireColumn(table, flatten(reference));
     }
 
     /** Joins the parts of an unresolved name, so that the error message also shows the qualifier. */
@@ -109,7 +105,7 @@ final class IndexShapeBuilder {
     private List<Integer> included(CreateIndex node) {
         List<Integer> included = new ArrayList<>();
         for (Identifier name : node.include()) {
-            int ordinal = ObjectNames.requireColumn(table, name);
+            int ordinal = NameResolver.requireColumn(table, name);
             if (included.contains(ordinal)) {
                 throw duplicate("included column \"" + name + "\"", name);
             }
@@ -129,28 +125,8 @@ final class IndexShapeBuilder {
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node) {
-        String sql = SqlPrinter.print(node, IndexShapeBuilder::normalizeQuoting);
+        String sql = SqlPrinter.print(node, name -> Identifiers.of(name.text()));
         new RowExpressionService().compile(table, sql);
         return sql;
-    }
-
-    private static Identifier normalizeQuoting(Identifier name) {
-        return new Identifier(name.text(), !isPlainIdentifier(name.text()), name.position());
-    }
-
-    /** Returns whether a name parses to the same column name without quotes. */
-    private static boolean isPlainIdentifier(String name) {
-        return PLAIN_IDENTIFIER.matcher(name).matches() && name.equals(parseColumnName(name));
-    }
-
-    private static @Nullable String parseColumnName(String sql) {
-        try {
-            return new SqlParser().parseExpression(sql) instanceof ColumnReference reference
-                            && reference.name().isSimple()
-                    ? reference.name().last().text()
-                    : null;
-        } catch (ParseException e) {
-            return null; // The name is a reserved word.
-        }
     }
 }

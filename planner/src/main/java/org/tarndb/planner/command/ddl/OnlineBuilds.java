@@ -5,7 +5,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.planner.analyzer.ObjectNames;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -46,15 +45,15 @@ final class OnlineBuilds {
      *
      * @throws TarnException UNDEFINED_OBJECT if the object does not exist; OBJECT_NOT_IN_STATE if it is not being built
      */
-    static IndexBuild require(SessionControl session, QualifiedName nameNode, String schema) {
-        TableName name = ObjectNames.resolve(nameNode, schema);
+    static IndexBuild require(SessionControl session, QualifiedName nameNode) {
+        TableName name = DdlContext.names(session).resolveIndex(nameNode);
         IndexBuild build = session.database().builds().find(name);
         if (build != null) {
             return build;
         }
         String description = describe(session.view().catalog(), name);
         throw description == null
-                ? ObjectNames.undefinedIndex(nameNode, schema, session.view().catalog())
+                ? DdlContext.names(session).undefinedIndex(nameNode)
                 : new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, description + " is not being built");
     }
 

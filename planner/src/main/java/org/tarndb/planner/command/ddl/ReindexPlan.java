@@ -2,17 +2,16 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Reindex;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.indexbuild.BuildSettings;
@@ -31,21 +30,19 @@ final class ReindexPlan implements CommandPlan {
     private final Reindex node;
     private final @Nullable OnlineClause online;
     private final BuildSettings settings;
-    private final String schema;
 
-    private ReindexPlan(Reindex node, BuildSettings settings, String schema) {
+    private ReindexPlan(Reindex node, BuildSettings settings) {
         this.node = node;
         this.online = node.online();
         this.settings = settings;
-        this.schema = schema;
     }
 
     /** Creates the plan and validates the build options. */
-    static ReindexPlan of(Reindex node, String schema) {
+    static ReindexPlan of(Reindex node) {
         OnlineClause online = node.online();
         BuildSettings settings =
                 online == null ? BuildSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
-        return new ReindexPlan(node, settings, schema);
+        return new ReindexPlan(node, settings);
     }
 
     @Override
@@ -56,9 +53,9 @@ final class ReindexPlan implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         if (online == null) {
-            session.write(scope -> {
-                Target target = target(scope.view().catalog());
-                target.indexes.forEach(index -> scope.schema().reindex(target.table, index.name()));
+            DdlContext.run(session, ddl -> {
+                Target target = target(ddl.names());
+                target.indexes.forEach(index -> ddl.schema().reindex(target.table, index.name()));
             });
             return null;
         }
@@ -71,25 +68,20 @@ final class ReindexPlan implements CommandPlan {
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
-    private Target target(Catalog catalog) {
+    private Target target(NameResolver names) {
         if (node.target() == Reindex.Target.TABLE) {
-            TableDef table = ObjectNames.requireIndexable(node.name(), schema, catalog);
+            TableDef table = names.requireTable(node.name());
             return new Target(
                     table, table.indexes().stream().filter(IndexDef::isPublic).toList());
         }
-        TableName name = ObjectNames.resolve(node.name(), schema);
-        IndexDef index = catalog.index(name);
-        TableDef table = index == null ? null : catalog.table(index.tableId());
-        if (index == null || table == null) {
-            throw ObjectNames.undefinedIndex(node.name(), schema, catalog);
-        }
-        return new Target(table, List.of(index));
+        IndexDef index = names.requireIndex(node.name());
+        return new Target(Objects.requireNonNull(names.catalog().table(index.tableId())), List.of(index));
     }
 
     private List<IndexBuild> start(SessionControl session) {
         List<IndexBuild> builds = new ArrayList<>();
         try {
-            for (IndexDef index : target(session.view().catalog()).indexes) {
+            for (IndexDef index : target(DdlContext.names(session)).indexes) {
                 builds.add(OnlineBuilds.startWithRetry(session, () -> start(session, index)));
             }
         } catch (RuntimeException | Error e) {

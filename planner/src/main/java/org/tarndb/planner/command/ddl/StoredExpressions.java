@@ -1,13 +1,17 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.CheckDef;
@@ -17,86 +21,65 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.schema.SchemaEditor;
 
 /**
- * The SQL expressions that the catalog stores for check constraints and indexes. They refer to columns by name, so
+ * The SQL expressions that the catalog stores for columns, checks and indexes. They refer to columns by name, so
  * ALTER TABLE must inspect and rewrite them.
  */
 final class StoredExpressions {
     private StoredExpressions() {}
 
     /** Returns the names of the check constraints that reference a column. */
-    static List<String> checksReferencing(TableDef table, int ordinal) {
-        String column = table.columns().get(ordinal).name();
+    static List<String> checksReferencing(TableDef table, String column) {
         return table.checks().stream()
-                .filter(check -> columnsOf(check).contains(column))
+                .filter(check -> references(check.sql(), column))
                 .map(CheckDef::name)
                 .toList();
     }
 
-    private static List<String> columnsOf(CheckDef check) {
-        List<String> names = new ArrayList<>();
-        print(check, name -> {
+    /** Returns the generated columns that are computed from a column. */
+    static List<ColumnDef> generatedFrom(TableDef table, String source) {
+        return table.columns().stream()
+                .filter(column ->
+                        column.isGenerated() && references(Objects.requireNonNull(column.defaultSql()), source))
+                .toList();
+    }
+
+    private static boolean references(String sql, String column) {
+        return columnsOf(new SqlParser().parseExpression(sql)).contains(column);
+    }
+
+    static Set<String> columnsOf(Expression expression) {
+        Set<String> names = new LinkedHashSet<>();
+        SqlPrinter.print(expression, name -> {
             names.add(name.text());
             return name;
         });
         return names;
     }
 
-    /** Returns the check constraints whose text changes when a column is renamed, with the new text. */
-    static List<CheckDef> renameInChecks(TableDef table, int ordinal, Identifier newName) {
-        String column = table.columns().get(ordinal).name();
-        return rewriteChecks(table, name -> name.text().equals(column) ? newName : name);
-    }
-
-    /** Returns the check constraints that have qualified column references, with the qualifiers removed. */
-    static List<CheckDef> unqualifyChecks(TableDef table) {
-        return rewriteChecks(table, UnaryOperator.identity());
-    }
-
-    private static List<CheckDef> rewriteChecks(TableDef table, UnaryOperator<Identifier> names) {
-        List<CheckDef> changed = new ArrayList<>();
-        for (CheckDef check : table.checks()) {
-            String sql = print(check, names);
-            if (!sql.equals(check.sql())) {
-                changed.add(new CheckDef(check.name(), sql));
-            }
-        }
-        return changed;
-    }
-
-    private static String print(CheckDef check, UnaryOperator<Identifier> names) {
-        return SqlPrinter.print(new SqlParser().parseExpression(check.sql()), names);
-    }
-
-    static TarnException dependentChecksError(TableDef table, int ordinal, List<String> checks, String hint) {
-        return new TarnException(
-                        ErrorCode.DEPENDENT_OBJECTS,
-                        "cannot alter or drop column \""
-                                + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
-                                + "\" because other objects depend on it")
-                .withDetail("Dependent check constraints: " + String.join(", ", checks) + ".")
-                .withHint(hint);
-    }
-
-    /** Rewrites the index expressions that reference a renamed column. Returns the new shapes by index ID. */
-    static SortedMap<Long, IndexShape> renameInIndexes(TableDef table, int ordinal, Identifier newName) {
-        String column = table.columns().get(ordinal).name();
-        UnaryOperator<Identifier> names = name -> name.text().equals(column) ? newName : name;
+    /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */
+    static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, SqlRewriter rewriter) {
+        UnaryOperator<String> rewrite = sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter);
+        List<CheckDef> checks = table.checks().stream()
+                .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql())))
+                .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
-        for (IndexEntries index : table.entries()) {
-            if (index.usesInExpression(ordinal)) {
-                shapes.put(
-                        index.index().id(),
-                        index.index()
-                                .shape()
-                                .withExpressions(sql -> SqlPrinter.print(new SqlParser().parseExpression(sql), names)));
+        table.indexes().forEach(index -> shapes.put(index.id(), index.shape().withExpressions(rewrite)));
+        TableDef current =
+                schema.alterTable(table, new TableAlteration.ChangeColumn(ordinal, replacement, checks, shapes));
+        for (int i = 0; i < current.columns().size(); i++) {
+            ColumnDef column = current.columns().get(i);
+            if (column.defaultSql() != null) {
+                current = schema.alterTable(
+                        current,
+                        new TableAlteration.ChangeColumn(i, column.withDefault(rewrite.apply(column.defaultSql()))));
             }
         }
-        return shapes;
     }
 
     /**

@@ -25,8 +25,9 @@ import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.analyzer.ObjectNames;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SnapshotLocationParser;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
@@ -81,13 +82,12 @@ public final class SnapshotCommandPlanner {
     /**
      * Plans a snapshot or publication statement without contacting any store.
      *
-     * @param schema the schema for unqualified names
      * @return the plan, or null for any other kind of statement
      * @throws TarnException if a location, option or argument is invalid
      */
-    public static @Nullable CommandPlan plan(Statement statement, String schema) {
+    public static @Nullable CommandPlan plan(Statement statement) {
         if (statement instanceof PublishTables node) {
-            return publish(node, schema);
+            return publish(node);
         }
         if (statement instanceof ShowSnapshots node) {
             return showSnapshots(node);
@@ -103,7 +103,7 @@ public final class SnapshotCommandPlanner {
         }
 
         if (statement instanceof CreatePublication node) {
-            return createPublication(node, schema);
+            return createPublication(node);
         }
         if (statement instanceof AlterPublication node) {
             return AlterPublicationPlan.of(node);
@@ -115,13 +115,13 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Publishes the latest confirmed version of the tables and returns one row per table. */
-    private static CommandPlan publish(PublishTables node, String schema) {
+    private static CommandPlan publish(PublishTables node) {
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         return Command.withResult("PUBLISH TABLE", PUBLISH_COLUMNS, session -> {
             session.requireWritable("PUBLISH TABLE");
             requireNoChanges(session);
             List<@Nullable Object[]> rows = new ArrayList<>();
-            for (PublishedTable table : publishLatest(node, schema, location, session)) {
+            for (PublishedTable table : publishLatest(node, location, session)) {
                 rows.add(new @Nullable Object[] {
                     table.table(), table.uri(), table.version(), table.files(), table.rows(), table.bytes()
                 });
@@ -131,11 +131,12 @@ public final class SnapshotCommandPlanner {
     }
 
     private static List<PublishedTable> publishLatest(
-            PublishTables node, String schema, SnapshotLocation location, SessionControl session) {
+            PublishTables node, SnapshotLocation location, SessionControl session) {
         return session.database()
                 .publications()
                 .publish(
-                        catalog -> resolveTables(node.tables(), schema, catalog, location),
+                        catalog ->
+                                resolveTables(node.tables(), new NameResolver(catalog, session.searchPath()), location),
                         location,
                         session.context().snapshotCall());
     }
@@ -258,7 +259,7 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Creates a publication. Publishing starts when the transaction commits. */
-    private static CommandPlan createPublication(CreatePublication node, String schema) {
+    private static CommandPlan createPublication(CreatePublication node) {
         String name = node.name().text();
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         CommandArgument every = ScheduleArguments.every(node.every());
@@ -278,7 +279,8 @@ public final class SnapshotCommandPlanner {
                 if (node.ifNotExists() && catalog.publications().containsKey(name)) {
                     return;
                 }
-                List<TableDef> published = resolveTables(node.tables(), schema, catalog, location);
+                List<TableDef> published =
+                        resolveTables(node.tables(), new NameResolver(catalog, session.searchPath()), location);
                 provider.check(published, location);
                 if (versions != null || age != null) {
                     provider.checkExpirable(location);
@@ -344,11 +346,14 @@ public final class SnapshotCommandPlanner {
      *     INVALID_PARAMETER_VALUE if two tables would share a location
      */
     private static List<TableDef> resolveTables(
-            List<QualifiedName> tables, String schema, Catalog catalog, SnapshotLocation location) {
+            List<QualifiedName> tables, NameResolver resolver, SnapshotLocation location) {
         List<TableDef> resolved = new ArrayList<>();
         Map<String, TableName> tablesByDirectory = new HashMap<>();
         for (QualifiedName name : tables) {
-            TableDef table = resolveTable(name, schema, catalog);
+            TableDef table = resolver.requireTable(name);
+            if (table.name().isTemporary()) {
+                throw StatementErrors.unsupported("publishing a temporary table", name);
+            }
             TableName other = tablesByDirectory.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
             if (table.name().equals(other)) {
                 throw errorAt(
@@ -365,14 +370,5 @@ public final class SnapshotCommandPlanner {
             resolved.add(table);
         }
         return resolved;
-    }
-
-    private static TableDef resolveTable(QualifiedName name, String schema, Catalog catalog) {
-        TableDef table = ObjectNames.find(name, schema, catalog);
-        if (table == null) {
-            throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot publish system view \"" + name + "\"")
-                    .withHint("Copy the rows with CREATE TABLE AS and publish the copy.");
-        }
-        return table;
     }
 }

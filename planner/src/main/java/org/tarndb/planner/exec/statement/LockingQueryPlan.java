@@ -3,14 +3,9 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
-import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
-import org.tarndb.planner.exec.RowBuffer;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
@@ -19,14 +14,7 @@ public record LockingQueryPlan(Plan operators, List<ResultColumn> columns, List<
         implements LockingPlan {
     @Override
     public Rows open(StatementScope scope, StatementContext context) {
-        ExecutionContext execution = context.execution(scope);
-        RowBuffer result = new RowBuffer(operators.outputTypes(), execution.memory(), "LockRows");
-        try (Operator rows = operators.open(execution)) {
-            for (Batch batch; (batch = rows.next()) != null; ) {
-                result.append(batch);
-            }
-        }
-        return new PlanRows(result.scan(), columns, Cancellation.never());
+        return PlanRows.buffered(operators, columns, context.execution(scope));
     }
 
     @Override

@@ -3,7 +3,9 @@ package org.tarndb.planner.exec.statement;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -81,8 +83,13 @@ public interface SessionControl {
     /** Sets the default modes for subsequent transactions. */
     void setSessionModes(TransactionModes modes);
 
-    /** Sets the schema for unqualified names. Throws UNDEFINED_SCHEMA if it does not exist. */
-    void setSchema(String schema);
+    SearchPath searchPath();
+
+    /** Returns the name of the session's temporary schema, which may not exist yet. */
+    String temporarySchema();
+
+    /** Registers the action that each commit performs on a temporary table. */
+    void setOnCommit(long tableId, OnCommit action);
 
     /** Returns the value of a session variable, or null if the variable does not exist. */
     @Nullable
@@ -95,9 +102,10 @@ public interface SessionControl {
      * Sets a session variable.
      *
      * @param value the new value, or null to restore the default
+     * @param local whether the change lasts only until the transaction ends
      * @throws TarnException UNDEFINED_OBJECT for an unknown variable; INVALID_PARAMETER_VALUE for an invalid value
      */
-    void setVariable(String name, @Nullable String value);
+    void setVariable(String name, @Nullable String value, boolean local);
 
     /** Closes the database for all sessions. */
     void shutdown();

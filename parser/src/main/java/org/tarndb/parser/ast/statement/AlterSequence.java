@@ -5,15 +5,15 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code DROP TABLE [IF EXISTS] name, ... [CASCADE | RESTRICT]}. */
-public record DropTable(List<QualifiedName> names, boolean ifExists, DropBehavior behavior, Position position)
+/** {@code ALTER SEQUENCE [IF EXISTS] name options}. */
+public record AlterSequence(QualifiedName name, boolean ifExists, List<SequenceOption> options, Position position)
         implements Statement {
-    public DropTable {
-        names = List.copyOf(names);
+    public AlterSequence {
+        options = List.copyOf(options);
     }
 
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDropTable(this);
+        return visitor.visitAlterSequence(this);
     }
 }

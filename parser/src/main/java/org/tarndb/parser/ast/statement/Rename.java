@@ -1,15 +1,16 @@
 package org.tarndb.parser.ast.statement;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code DROP INDEX [IF EXISTS] name [CASCADE | RESTRICT]}. */
-public record DropIndex(QualifiedName name, boolean ifExists, DropBehavior behavior, Position position)
+/** {@code ALTER type [IF EXISTS] name {RENAME TO | SET SCHEMA} target}. */
+public record Rename(
+        ObjectType type, QualifiedName name, boolean ifExists, boolean setSchema, Identifier target, Position position)
         implements Statement {
-
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDropIndex(this);
+        return visitor.visitRename(this);
     }
 }

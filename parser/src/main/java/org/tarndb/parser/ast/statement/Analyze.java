@@ -1,0 +1,27 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/** {@code {ANALYZE | VACUUM} [table [(columns)], ...]}. */
+public record Analyze(List<Target> targets, Position position) implements Statement {
+    public Analyze {
+        targets = List.copyOf(targets);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitAnalyze(this);
+    }
+
+    /** A table and some of its columns. */
+    public record Target(QualifiedName table, List<Identifier> columns, Position position) implements Node {
+        public Target {
+            columns = List.copyOf(columns);
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package org.tarndb.parser.ast.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/** {@code COMMENT ON}. For a column or constraint, {@code name} is its table and {@code member} its own name. */
+public record Comment(
+        ObjectType type,
+        QualifiedName name,
+        @Nullable Identifier member,
+        @Nullable String text,
+        Position position) implements Statement {
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitComment(this);
+    }
+}

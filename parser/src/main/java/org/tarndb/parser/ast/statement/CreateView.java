@@ -1,0 +1,27 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.Query;
+
+/** {@code CREATE [OR REPLACE] [TEMPORARY] VIEW name [(columns)] AS query}. */
+public record CreateView(
+        QualifiedName name,
+        boolean orReplace,
+        boolean temporary,
+        List<Identifier> columns,
+        Query query,
+        Position position)
+        implements Statement {
+    public CreateView {
+        columns = List.copyOf(columns);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitCreateView(this);
+    }
+}

@@ -1,0 +1,13 @@
+package org.tarndb.parser.ast.statement;
+
+/** The kind of object that a DROP, ALTER or COMMENT statement names. */
+public enum ObjectType {
+    SCHEMA,
+    TABLE,
+    VIEW,
+    SEQUENCE,
+    TYPE,
+    INDEX,
+    COLUMN,
+    CONSTRAINT
+}

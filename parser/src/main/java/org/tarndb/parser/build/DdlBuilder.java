@@ -1,0 +1,299 @@
+package org.tarndb.parser.build;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.ast.query.SortItem.NullOrder;
+import org.tarndb.parser.ast.statement.AlterSequence;
+import org.tarndb.parser.ast.statement.Analyze;
+import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreateSequence;
+import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.CreateView;
+import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.Rename;
+import org.tarndb.parser.ast.statement.SequenceOption;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParserBaseVisitor;
+
+/** Builder for the statements that create, rename and drop schema objects. */
+final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
+    /** A B-tree answers every query that a hash index does. */
+    private static final Set<String> INDEX_METHODS = Set.of("btree", "hash");
+    /** The operator classes that order values as Tarn does, which compares strings by code point. */
+    private static final Pattern OPERATOR_CLASSES = Pattern.compile(
+            "(?i)((text|varchar|bpchar)(_pattern)?|int[248]|bool|uuid|date|timestamp(tz)?|numeric)_ops");
+
+    private final AstBuilder builders;
+    private final SourceText source;
+
+    DdlBuilder(AstBuilder builders) {
+        this.builders = builders;
+        this.source = builders.source;
+    }
+
+    @Override
+    public Statement visitCreateTable(TarnParser.CreateTableContext context) {
+        List<ColumnDefinition> columns = new ArrayList<>();
+        List<TableConstraint> constraints = new ArrayList<>();
+        for (TarnParser.TableElementContext element : context.tableElement()) {
+            if (element.columnDefinition() != null) {
+                columns.add(ColumnBuilder.column(builders, element.columnDefinition()));
+            } else {
+                constraints.add(builders.constraints.ofTable(element.tableConstraint()));
+            }
+        }
+        return new CreateTable(
+                name(context.qualifiedName()),
+                context.temporary() != null,
+                onCommit(context.onCommit()),
+                context.ifNotExists() != null,
+                columns,
+                constraints,
+                storageOptions(context.optionList()),
+                source.position(context));
+    }
+
+    /** Omits the options that only tune PostgreSQL's storage. */
+    private List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
+        return builders.statements.options(context).stream()
+                .filter(option -> !option.name().text().matches("fillfactor|deduplicate_items|autovacuum_.*"))
+                .filter(option -> !(option.name().text().equals("oids")
+                        && option.value() instanceof Literal.BooleanLiteral oids
+                        && !oids.value()))
+                .toList();
+    }
+
+    @Override
+    public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
+        return new CreateTableAs(
+                name(context.qualifiedName()),
+                context.temporary() != null,
+                onCommit(context.onCommit()),
+                context.ifNotExists() != null,
+                builders.names.list(context.identifierList()),
+                builders.queries.query(context.query()),
+                context.NO() == null,
+                source.position(context));
+    }
+
+    private static @Nullable OnCommit onCommit(TarnParser.@Nullable OnCommitContext context) {
+        if (context == null) {
+            return null;
+        }
+        if (context.DROP() != null) {
+            return OnCommit.DROP;
+        }
+        return context.DELETE() != null ? OnCommit.DELETE_ROWS : OnCommit.PRESERVE_ROWS;
+    }
+
+    @Override
+    public Statement visitCreateView(TarnParser.CreateViewContext context) {
+        return new CreateView(
+                name(context.qualifiedName()),
+                context.REPLACE() != null,
+                context.temporary() != null,
+                builders.names.list(context.identifierList()),
+                builders.queries.query(context.query()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateSequence(TarnParser.CreateSequenceContext context) {
+        return new CreateSequence(
+                name(context.qualifiedName()),
+                context.temporary() != null,
+                context.ifNotExists() != null,
+                sequenceOptions(context.sequenceOption()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterSequence(TarnParser.AlterSequenceContext context) {
+        return new AlterSequence(
+                name(context.qualifiedName()),
+                context.ifExists() != null,
+                sequenceOptions(context.sequenceOption()),
+                source.position(context));
+    }
+
+    ColumnDefinition.Identity identity(TarnParser.IdentityContext context) {
+        return new ColumnDefinition.Identity(
+                context.ALWAYS() != null, sequenceOptions(context.sequenceOption()), source.position(context));
+    }
+
+    List<SequenceOption> sequenceOptions(List<TarnParser.SequenceOptionContext> contexts) {
+        Map<SequenceOption.Kind, SequenceOption> options = new LinkedHashMap<>();
+        for (TarnParser.SequenceOptionContext context : contexts) {
+            SequenceOption option = new SequenceOption(
+                    optionKind(context),
+                    context.NO() != null,
+                    context.signedInteger() == null ? null : integer(context.signedInteger()),
+                    context.typeName() == null ? null : builders.types.type(context.typeName()),
+                    context.qualifiedName() == null ? null : name(context.qualifiedName()),
+                    source.position(context));
+            if (options.put(option.kind(), option) != null) {
+                throw source.error(context, "conflicting or redundant options", null);
+            }
+        }
+        return List.copyOf(options.values());
+    }
+
+    private SequenceOption.Kind optionKind(TarnParser.SequenceOptionContext context) {
+        if (context.SEQUENCE() != null) {
+            if (!keyword(context.identifier()).equals("NAME")) {
+                throw source.error(context.identifier(), "expected NAME after SEQUENCE", null);
+            }
+            return SequenceOption.Kind.SEQUENCE_NAME;
+        }
+        return context.OWNED() != null
+                ? SequenceOption.Kind.OWNED_BY
+                : SequenceOption.Kind.valueOf(keyword(context.getChild(context.NO() == null ? 0 : 1)));
+    }
+
+    private long integer(TarnParser.SignedIntegerContext context) {
+        try {
+            return Long.parseLong(context.getText().replace("_", ""));
+        } catch (NumberFormatException e) {
+            ParseException error = ParseException.of(
+                    "22003",
+                    source.position(context),
+                    "value \"" + context.getText() + "\" is out of range for type bigint");
+            error.initCause(e);
+            throw error;
+        }
+    }
+
+    @Override
+    public Statement visitCreateIndex(TarnParser.CreateIndexContext context) {
+        Identifier method = builders.names.optional(context.method);
+        if (method != null && !INDEX_METHODS.contains(method.text())) {
+            throw source.unsupported(context.method, "index method \"" + method + "\"");
+        }
+        return new CreateIndex(
+                context.name == null ? null : name(context.name),
+                context.UNIQUE() != null,
+                context.ifNotExists() != null,
+                name(context.table),
+                context.indexKey().stream().map(this::indexKey).toList(),
+                builders.names.list(context.identifierList()),
+                ConstraintBuilder.nullsDistinct(context.nullsDistinct()),
+                builders.expressions.optional(context.where),
+                context.ONLINE() != null || context.CONCURRENTLY() != null,
+                context.NOWAIT() != null,
+                storageOptions(context.optionList()),
+                source.position(context));
+    }
+
+    private SortItem indexKey(TarnParser.IndexKeyContext context) {
+        if (context.operatorClass != null
+                && !OPERATOR_CLASSES.matcher(context.operatorClass.getText()).matches()) {
+            throw source.unsupported(context, "operator class \"" + context.operatorClass.getText() + "\"");
+        }
+        NullOrder nulls = context.NULLS() == null
+                ? NullOrder.UNSPECIFIED
+                : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;
+        return new SortItem(
+                builders.expressions.expression(context.expression()),
+                context.DESC() != null,
+                nulls,
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitDrop(TarnParser.DropContext context) {
+        return new Drop(
+                objectType(context.getChild(1)),
+                builders.names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitRename(TarnParser.RenameContext context) {
+        ObjectType type = objectType(context.getChild(1));
+        if (context.SET() != null && (type == ObjectType.SCHEMA || type == ObjectType.INDEX)) {
+            throw source.error(context.SET().getSymbol(), "SET SCHEMA is not allowed in ALTER " + type, null);
+        }
+        return new Rename(
+                type,
+                name(context.qualifiedName()),
+                context.ifExists() != null,
+                context.SET() != null,
+                builders.names.identifier(context.identifier()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitComment(TarnParser.CommentContext context) {
+        QualifiedName name = name(context.qualifiedName());
+        Identifier member = builders.names.optional(context.identifier());
+        if (context.COLUMN() != null) {
+            member = name.last();
+            name = name.qualifier();
+            if (name == null) {
+                throw source.error(context.qualifiedName(), "column name must be qualified", null);
+            }
+        }
+        return new Comment(
+                objectType(context.getChild(2)),
+                name,
+                member,
+                context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitTruncate(TarnParser.TruncateContext context) {
+        return new Truncate(
+                builders.names.qualified(context.qualifiedName()),
+                context.RESTART() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAnalyze(TarnParser.AnalyzeContext context) {
+        return new Analyze(
+                context.analyzeTarget().stream()
+                        .map(target -> new Analyze.Target(
+                                name(target.qualifiedName()),
+                                builders.names.list(target.identifierList()),
+                                source.position(target)))
+                        .toList(),
+                source.position(context));
+    }
+
+    private QualifiedName name(TarnParser.QualifiedNameContext context) {
+        return builders.names.qualified(context);
+    }
+
+    private static ObjectType objectType(ParseTree word) {
+        return ObjectType.valueOf(keyword(word));
+    }
+
+    private static String keyword(ParseTree word) {
+        return word.getText().toUpperCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,31 @@
+package org.tarndb.parser.print;
+
+import java.util.List;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.type.TypeName;
+
+/** Callbacks that inspect or replace nodes while {@link SqlPrinter} prints a tree. The defaults change nothing. */
+public interface SqlRewriter {
+    default QualifiedName column(QualifiedName name) {
+        return name;
+    }
+
+    default NamedTable table(NamedTable table) {
+        return table;
+    }
+
+    default TypeName type(TypeName type) {
+        return type;
+    }
+
+    default FunctionCall call(FunctionCall call) {
+        return call;
+    }
+
+    default List<SelectItem> selectItem(SelectItem item) {
+        return List.of(item);
+    }
+}

@@ -1,0 +1,158 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
+import org.tarndb.parser.ast.statement.SequenceOption;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ColumnDef.Generation;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+
+/** Converter from the column clauses of one table to validated definitions. It creates their sequences. */
+final class ColumnDefinitions {
+    private static final Map<String, SqlType> SERIAL_TYPES = Map.of(
+            "smallserial",
+            SqlType.SMALLINT,
+            "serial2",
+            SqlType.SMALLINT,
+            "serial",
+            SqlType.INTEGER,
+            "serial4",
+            SqlType.INTEGER,
+            "bigserial",
+            SqlType.BIGINT,
+            "serial8",
+            SqlType.BIGINT);
+
+    private final DdlContext ddl;
+    private final TableName table;
+    /** The new sequences that have no owner yet, by column name. */
+    private final Map<String, SequenceDef> sequences = new LinkedHashMap<>();
+
+    ColumnDefinitions(DdlContext ddl, TableName table) {
+        this.ddl = ddl;
+        this.table = table;
+    }
+
+    /** Converts a column. Generation expressions are validated separately, once all columns are known. */
+    ColumnDef define(ColumnDefinition node, boolean inPrimaryKey) {
+        SqlType serial =
+                node.type().array() ? null : SERIAL_TYPES.get(node.type().name().toString());
+        if (Stream.of(serial, node.identity(), node.generatedAs(), node.defaultValue())
+                        .filter(Objects::nonNull)
+                        .count()
+                > 1) {
+            throw errorAt(
+                    node,
+                    ErrorCode.SYNTAX_ERROR,
+                    "multiple default values specified for column \"" + node.name() + "\"");
+        }
+        boolean required = serial != null || node.identity() != null;
+        if (node.nullability() == Nullability.NULLABLE
+                && (required || node.constraints().stream().anyMatch(TableConstraint.PrimaryKey.class::isInstance))) {
+            throw errorAt(
+                    node,
+                    ErrorCode.SYNTAX_ERROR,
+                    "conflicting NULL/NOT NULL declarations for column \"" + node.name() + "\"");
+        }
+        ColumnDef column = new ColumnDef(
+                node.name().text(),
+                serial == null ? type(node.type()) : serial,
+                !required && !inPrimaryKey && node.nullability() != Nullability.NOT_NULL,
+                null);
+        if (serial != null) {
+            return withSequence(column, List.of());
+        }
+        if (node.identity() != null) {
+            return withIdentity(column, node.identity());
+        }
+        if (node.generatedAs() != null) {
+            return column.withGeneration(Generation.STORED).withDefault(ddl.store(node.generatedAs(), table));
+        }
+        return node.defaultValue() == null ? column : withDefault(column, node.defaultValue());
+    }
+
+    SqlType type(TypeName name) {
+        return ddl.lockType(TypeNames.toSqlType(name, ddl.names()));
+    }
+
+    ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {
+        return withSequence(column, identity.options()).withGeneration(identity(identity.always()));
+    }
+
+    static Generation identity(boolean always) {
+        return always ? Generation.IDENTITY_ALWAYS : Generation.IDENTITY_BY_DEFAULT;
+    }
+
+    private ColumnDef withSequence(ColumnDef column, List<SequenceOption> options) {
+        SequenceDef sequence = new SequenceCommands(ddl, options).createFor(table, column);
+        sequences.put(column.name(), sequence);
+        return column.withDefault("nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")");
+    }
+
+    /** Makes the columns the owners of the sequences that were created for them. */
+    void assignSequences(TableDef owner) {
+        sequences.forEach((column, sequence) ->
+                ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(owner, column))));
+        sequences.clear();
+    }
+
+    ColumnDef withDefault(ColumnDef column, Expression value) {
+        String sql = ddl.store(value, table);
+        if (!StoredExpressions.columnsOf(value).isEmpty()) {
+            throw errorAt(value, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use column reference in DEFAULT expression");
+        }
+        Expr bound = bind(value, null, column, "DEFAULT expressions");
+        return column.withDefault(bound instanceof Literal literal && literal.value() == null ? null : sql);
+    }
+
+    /** Binds an expression that is assigned to a column. Its column references are the ordinals of {@code row}. */
+    Expr bind(Expression value, @Nullable TableDef row, ColumnDef target, String clause) {
+        return new ExpressionBinder(
+                        new BindContext(ddl.latestNames(), null, ddl.session().cancellation()),
+                        row == null ? new RowScope() : RowScope.of(row, null),
+                        clause)
+                .bindAssigned(value, target);
+    }
+
+    /** Binds a generation expression, which must be immutable and must not use other generated columns. */
+    Expr bindGenerated(Expression value, TableDef row, ColumnDef target) {
+        Expr bound = bind(value, row, target, "column generation expressions");
+        for (String name : StoredExpressions.columnsOf(value)) {
+            if (row.ordinalOf(name) < 0
+                    || row.columns().get(row.ordinalOf(name)).isGenerated()) {
+                throw errorAt(
+                        value,
+                        ErrorCode.INVALID_OBJECT_DEFINITION,
+                        "cannot use generated column \"" + name + "\" in column generation expression");
+            }
+        }
+        if (Exprs.dependsOnSession(bound)) {
+            throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
+        }
+        return bound;
+    }
+}

@@ -1,0 +1,176 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.CreateView;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The plan for CREATE VIEW. The query is stored with qualified object names and with each {@code *} expanded, so that
+ * neither the search path nor a new column changes its meaning.
+ *
+ * @param planners creates a query planner for the catalog that is current at execution time
+ */
+public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners)
+        implements CommandPlan {
+    @Override
+    public String command() {
+        return "CREATE VIEW";
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        DdlContext.run(session, this::create);
+        return null;
+    }
+
+    private QueryPlanner planner(DdlContext ddl) {
+        return planners.apply(ddl.scope().view(), ddl.session().context());
+    }
+
+    private void create(DdlContext ddl) {
+        QueryPlanner planner = planner(ddl);
+        List<ColumnDef> columns =
+                TableCommands.columnsOf(ddl, planner.plan(node.query()).columns(), node.columns(), node);
+        if (!planner.context().parameters().toList().isEmpty()) {
+            throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
+        }
+        References references = planner.context().references();
+        ObjectReferences rewriter = new QueryRewriter(ddl.names(), references);
+        String sql = SqlPrinter.rewrite(node.query(), rewriter);
+        requireUnambiguous(ddl, sql);
+        Set<ObjectAddress> dependencies = dependencies(references, ddl.names().catalog());
+        rewriter.objects().forEach(object -> dependencies.add(ObjectAddress.of(object)));
+        Set<SchemaObject> used = new HashSet<>();
+        lockTransitively(ddl, dependencies, used);
+        TableName name = ddl.nameForCreate(
+                node.name(),
+                node.temporary()
+                        || used.stream().anyMatch(object -> object.name().isTemporary()));
+        if (ddl.reserve(name, node.orReplace())) {
+            ddl.schema().createObject(id -> new ViewDef(id, name, columns, sql, dependencies));
+            return;
+        }
+        if (!(ddl.catalog().object(name) instanceof ViewDef old)) {
+            throw errorAt(node.name(), ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a view");
+        }
+        if (used.contains(old)) {
+            throw errorAt(
+                    node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
+        }
+        replace(ddl, old, new ViewDef(old.id(), name, columns, sql, dependencies));
+    }
+
+    private void replace(DdlContext ddl, ViewDef old, ViewDef view) {
+        ddl.schema().lock(old, LockMode.EXCLUSIVE);
+        if (Collections.indexOfSubList(view.columns(), old.columns()) != 0) {
+            throw errorAt(
+                            node,
+                            ErrorCode.INVALID_TABLE_DEFINITION,
+                            "cannot drop, rename or change the type of columns of " + old.describe())
+                    .withHint("Add new columns at the end, or drop the view first.");
+        }
+        ddl.schema().replaceObject(view);
+        ddl.dependencies().updateViews(old, view);
+    }
+
+    /** Rejects the rare query whose columns cannot all be named, such as {@code *} over unnamed subqueries. */
+    private void requireUnambiguous(DdlContext ddl, String sql) {
+        try {
+            planner(ddl).plan((Query) new SqlParser().parse(sql));
+        } catch (TarnException e) {
+            throw e.code().sqlState().startsWith("42")
+                    ? new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED, "cannot store this view: " + e.primaryMessage(), e)
+                            .withHint("Give each FROM item a distinct alias, and list the columns.")
+                    : e;
+        }
+    }
+
+    private static Set<ObjectAddress> dependencies(References references, Catalog catalog) {
+        Set<ObjectAddress> addresses = new LinkedHashSet<>();
+        references.relations().forEach((name, columns) -> {
+            SchemaObject relation = catalog.object(name);
+            if (relation != null) {
+                addresses.add(ObjectAddress.of(relation));
+                columns.stream()
+                        .filter(column -> relation.ordinalOf(column) >= 0)
+                        .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
+            }
+        });
+        references.groupedByKey().forEach(table -> addresses.add(Dependencies.primaryKey(table)));
+        return addresses;
+    }
+
+    /** Locks the dependencies of nested views too, so that concurrent replacements cannot form a cycle. */
+    private static void lockTransitively(DdlContext ddl, Set<ObjectAddress> addresses, Set<SchemaObject> locked) {
+        for (ObjectAddress address : addresses) {
+            SchemaObject object = ddl.names().catalog().object(address.id());
+            if (object != null && locked.add(object)) {
+                ddl.schema().lock(object, LockMode.SHARED);
+                if (object instanceof ViewDef view) {
+                    lockTransitively(ddl, view.dependencies(), locked);
+                }
+            }
+        }
+    }
+
+    /** A rewriter that spells out what the analyzer resolved. */
+    private static final class QueryRewriter extends ObjectReferences {
+        private final References references;
+
+        QueryRewriter(NameResolver names, References references) {
+            super(names);
+            this.references = references;
+        }
+
+        @Override
+        public NamedTable table(NamedTable table) {
+            TableName name = references.tables().get(table);
+            return name == null
+                    ? table
+                    : new NamedTable(qualified(name), table.asOf(), table.alias(), table.position());
+        }
+
+        @Override
+        public List<SelectItem> selectItem(SelectItem item) {
+            return references.expand(item);
+        }
+
+        /** Removes the schema, which would no longer match once the table is moved or gets an alias. */
+        @Override
+        public QualifiedName column(QualifiedName name) {
+            int size = name.parts().size();
+            return new QualifiedName(name.parts().subList(Math.max(0, size - 2), size), name.position());
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.schema.SchemaEditor;
+
+/** One attempt to run a DDL statement inside a transaction. */
+record DdlContext(SessionControl session, StatementScope scope) {
+    /** Runs {@code body} in the session's transaction, and again if a concurrent change restarts the statement. */
+    static void run(SessionControl session, Consumer<DdlContext> body) {
+        session.write(scope -> body.accept(new DdlContext(session, scope)));
+    }
+
+    /** Returns the resolver for names outside a transaction, or before the statement has entered one. */
+    static NameResolver names(SessionControl session) {
+        return new NameResolver(session.view().catalog(), session.searchPath());
+    }
+
+    /** Returns the resolver for the catalog as it was when the statement started. */
+    NameResolver names() {
+        return new NameResolver(scope.view().catalog(), session.searchPath());
+    }
+
+    /** Returns the resolver for the newest catalog, which includes the changes of this statement. */
+    NameResolver latestNames() {
+        return new NameResolver(catalog(), session.searchPath());
+    }
+
+    Catalog catalog() {
+        return schema().latestCatalog();
+    }
+
+    SchemaEditor schema() {
+        return scope.schema();
+    }
+
+    Dependencies dependencies() {
+        return new Dependencies(schema());
+    }
+
+    /** Returns the newest definition of a locked table. */
+    TableDef current(TableDef table) {
+        return Objects.requireNonNull(catalog().table(table.id()));
+    }
+
+    /** Looks up an object and locks its definition. Returns null if it is missing and {@code ifExists} is true. */
+    @Nullable
+    SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists) {
+        if (ifExists && names().find(name) == null) {
+            return null;
+        }
+        SchemaObject object = names().require(name, ObjectKind.valueOf(type.name()));
+        schema().lock(object, LockMode.EXCLUSIVE);
+        return catalog().object(object.id());
+    }
+
+    /** Locks the target of an ALTER statement. As in PostgreSQL, ALTER TABLE also accepts views and sequences. */
+    @Nullable
+    SchemaObject lockToAlter(QualifiedName name, ObjectType type, boolean ifExists) {
+        SchemaObject found = names().find(name);
+        return lock(
+                name,
+                type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
+                        ? ObjectType.valueOf(found.kind().name())
+                        : type,
+                ifExists);
+    }
+
+    /** Returns the name for a new object, creating the session's temporary schema if the object belongs in it. */
+    TableName nameForCreate(QualifiedName name, boolean temporary) {
+        List<String> schemas = name.isSimple() ? session.searchPath().schemas() : name.texts();
+        boolean inTemporarySchema = schemas.indexOf(SearchPath.TEMPORARY_ALIAS) == 0;
+        if (!temporary && !inTemporarySchema) {
+            return names().nameForCreate(name);
+        }
+        if (!name.isSimple() && !inTemporarySchema) {
+            throw errorAt(
+                    name,
+                    ErrorCode.INVALID_TABLE_DEFINITION,
+                    "cannot create temporary relation in non-temporary schema");
+        }
+        String schema = session.temporarySchema();
+        if (!catalog().schemas().contains(schema)) {
+            schema().createSchema(schema);
+        }
+        return new TableName(schema, name.last().text());
+    }
+
+    /** Reserves the name of a new object. Returns false if it is in use and {@code ifNotExists} is true. */
+    boolean reserve(TableName name, boolean ifNotExists) {
+        if (ifNotExists) {
+            return !names().catalog().isNameInUse(name) && schema().tryReserveName(name);
+        }
+        schema().reserveName(name);
+        return true;
+    }
+
+    /** Returns the text to store for an expression of a table, and keeps the objects that it uses from changing. */
+    String store(Expression expression, TableName table) {
+        ObjectReferences references = new ObjectReferences(latestNames()) {
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                return QualifiedName.of(Identifiers.of(name.last().text()));
+            }
+        };
+        String sql = SqlPrinter.rewrite(expression, references);
+        for (SchemaObject object : references.objects()) {
+            if (object.name().isTemporary() && !table.isTemporary()) {
+                throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
+            }
+            schema().lock(object, LockMode.SHARED);
+        }
+        return sql;
+    }
+
+    /** Keeps the type of a new column from being dropped or altered concurrently, and returns it. */
+    SqlType lockType(SqlType type) {
+        if (type.baseType().kind() == TypeKind.ENUM) {
+            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.SHARED);
+        }
+        return type;
+    }
+
+    /** Moves a comment to an object's new name. Must be given the catalog from before the rename. */
+    void moveComment(Catalog before, ObjectAddress address, String newName) {
+        String comment = before.comment(address);
+        if (comment != null) {
+            schema().setComment(address.withName(newName), comment);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package org.tarndb.planner.command.ddl;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.type.BuiltinTypes;
+
+/**
+ * A rewriter that collects the sequences and types that SQL refers to, and writes their names with the schema. Stored
+ * SQL thus means the same under every search path.
+ */
+class ObjectReferences implements SqlRewriter {
+    private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
+
+    private final NameResolver names;
+    private final Set<SchemaObject> objects = new LinkedHashSet<>();
+
+    ObjectReferences(NameResolver names) {
+        this.names = names;
+    }
+
+    /** Returns whether a stored expression refers to a sequence or type. */
+    static boolean uses(@Nullable String sql, SchemaObject object, Catalog catalog) {
+        // Avoid parsing every expression in the database. Quotes in a name are escaped in the text.
+        if (sql == null
+                || !withoutQuotes(sql).contains(withoutQuotes(object.name().name()))) {
+            return false;
+        }
+        ObjectReferences references = new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT));
+        SqlPrinter.rewrite(new SqlParser().parseExpression(sql), references);
+        return references.objects.stream().anyMatch(found -> found.id() == object.id());
+    }
+
+    private static String withoutQuotes(String text) {
+        return text.replace("\"", "").replace("'", "");
+    }
+
+    /** Returns a rewriter of stored SQL that renames one object of the catalog. */
+    static SqlRewriter renaming(SchemaObject renamed, TableName newName, Catalog catalog) {
+        return new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT)) {
+            @Override
+            TableName nameOf(SchemaObject object) {
+                return object.id() == renamed.id() ? newName : object.name();
+            }
+        };
+    }
+
+    static QualifiedName qualified(TableName name) {
+        return Identifiers.qualified(List.of(name.schema(), name.name()));
+    }
+
+    /** Returns the string literal that names a sequence. */
+    static Expression literal(TableName name) {
+        return new Literal.StringLiteral(NameResolver.print(name), Position.NONE);
+    }
+
+    Set<SchemaObject> objects() {
+        return objects;
+    }
+
+    /** Returns the name to print for an object. */
+    TableName nameOf(SchemaObject object) {
+        return object.name();
+    }
+
+    /** Looks up a name. Stored SQL may name the temporary objects of any session. */
+    private @Nullable SchemaObject find(QualifiedName name) {
+        List<String> parts = name.texts();
+        return parts.size() == 2 && SearchPath.isTemporary(parts.get(0))
+                ? names.catalog().object(new TableName(parts.get(0), parts.get(1)))
+                : names.find(name);
+    }
+
+    @Override
+    public TypeName type(TypeName type) {
+        SchemaObject object = BuiltinTypes.names().contains(type.builtinName()) ? null : find(type.name());
+        if (object == null || object.kind() != ObjectKind.TYPE) {
+            return type;
+        }
+        objects.add(object);
+        return new TypeName(
+                qualified(nameOf(object)), type.modifiers(), type.interval(), type.array(), type.position());
+    }
+
+    @Override
+    public FunctionCall call(FunctionCall call) {
+        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString())
+                || call.arguments().isEmpty()
+                || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {
+            return call;
+        }
+        QualifiedName name = NameResolver.parse(literal.value());
+        SchemaObject sequence = find(name) instanceof SequenceDef found ? found : names.requireSequence(name);
+        objects.add(sequence);
+        List<Expression> arguments = new ArrayList<>(call.arguments());
+        arguments.set(0, literal(nameOf(sequence)));
+        return FunctionCall.of(call.name().last(), arguments);
+    }
+
+    private static Expression withoutCast(Expression argument) {
+        return argument instanceof FunctionCall cast
+                        && cast.name().toString().equals("regclass")
+                        && cast.arguments().size() == 1
+                ? cast.arguments().get(0)
+                : argument;
+    }
+}

@@ -1,0 +1,84 @@
+package org.tarndb.planner.command.ddl;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+
+/**
+ * A rewriter that adapts a view's query to a changed table or view. It changes only the FROM items, using aliases to
+ * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t (old_column)}.
+ */
+record RelationChange(SchemaObject before, SchemaObject after, String viewSql) implements SqlRewriter {
+    @Override
+    public NamedTable table(NamedTable table) {
+        if (!table.name()
+                .texts()
+                .equals(ObjectReferences.qualified(before.name()).texts())) {
+            return table;
+        }
+        TableAlias alias = table.alias();
+        Identifier name = alias == null ? table.name().last() : alias.name();
+        List<Identifier> columns = columnAliases(alias == null ? List.of() : alias.columns());
+        boolean needsAlias =
+                !columns.isEmpty() || !name.text().equals(after.name().name());
+        return new NamedTable(
+                ObjectReferences.qualified(after.name()),
+                table.asOf(),
+                needsAlias ? new TableAlias(name, columns, table.position()) : null,
+                table.position());
+    }
+
+    private List<Identifier> columnAliases(List<Identifier> oldAliases) {
+        List<Identifier> aliases = new ArrayList<>();
+        int needed = 0;
+        for (int i = 0; i < after.columns().size(); i++) {
+            String name = after.columns().get(i).name();
+            int old = keepsOrdinals() ? i : before.ordinalOf(name);
+            String alias = old < 0
+                    ? unusedName(name)
+                    : old < oldAliases.size()
+                            ? oldAliases.get(old).text()
+                            : before.columns().get(old).name();
+            aliases.add(Identifiers.of(alias));
+            needed = alias.equals(name) ? needed : i + 1;
+        }
+        return aliases.subList(0, needed);
+    }
+
+    private boolean keepsOrdinals() {
+        return before.columns().size() == after.columns().size();
+    }
+
+    /** Returns a name under which a new column cannot capture a reference or take part in a natural join. */
+    private String unusedName(String column) {
+        String name = column;
+        for (int i = 1;
+                isMentioned(name) || (i == 1 ? viewSql.contains(" NATURAL ") : after.ordinalOf(name) >= 0);
+                i++) {
+            name = column + "_unused" + i;
+        }
+        return name;
+    }
+
+    private boolean isMentioned(String name) {
+        return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
+                .matcher(viewSql)
+                .find();
+    }
+
+    /** Returns a dependency of the view with the column's current name. */
+    ObjectAddress dependency(ObjectAddress address) {
+        return address.kind() == ObjectKind.COLUMN && address.id() == before.id() && keepsOrdinals()
+                ? address.withName(
+                        after.columns().get(before.ordinalOf(address.name())).name())
+                : address;
+    }
+}

@@ -1,0 +1,253 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TableOption;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.view.RowCursor;
+
+/** CREATE TABLE and TRUNCATE. */
+public final class TableCommands {
+
+    private TableCommands() {}
+
+    static void create(DdlContext ddl, CreateTable node) {
+        TableName name = ddl.nameForCreate(node.name(), node.temporary());
+        if (!ddl.reserve(name, node.ifNotExists())) {
+            return;
+        }
+        List<TableConstraint> constraints = new ArrayList<>();
+        node.columns().forEach(column -> constraints.addAll(column.constraints()));
+        constraints.addAll(node.constraints());
+        TableConstraint.PrimaryKey key = primaryKey(name, constraints);
+        requireColumnNames(node.columns().stream().map(ColumnDefinition::name).toList());
+        ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
+        List<ColumnDef> columns = node.columns().stream()
+                .map(column -> definitions.define(
+                        column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
+                .toList();
+        ConstraintSpecs specs =
+                new ConstraintSpecs(TableDef.builder(0, name).columns(columns).build(), ddl.catalog());
+        specs.reserveNames(constraints);
+        TableDef table = ddl.schema()
+                .createTable(new TableSpec(
+                        name,
+                        columns,
+                        key == null ? List.of() : specs.ordinals(key.columns(), "primary key"),
+                        specs.primaryKeyName(key),
+                        uniqueConstraints(constraints, key).stream()
+                                .map(specs::unique)
+                                .toList(),
+                        only(TableConstraint.Check.class, constraints).stream()
+                                .map(check -> specs.check(check, ddl))
+                                .toList(),
+                        List.of(),
+                        validateOptions(node.options())));
+        definitions.assignSequences(table);
+        for (int i = 0; i < columns.size(); i++) {
+            Expression generated = node.columns().get(i).generatedAs();
+            if (generated != null) {
+                definitions.bindGenerated(generated, table, columns.get(i));
+            }
+        }
+        only(TableConstraint.ForeignKey.class, constraints)
+                .forEach(foreignKey ->
+                        ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, ddl.latestNames())));
+        setOnCommit(ddl, table, node.onCommit());
+    }
+
+    private static <T> List<T> only(Class<T> type, List<TableConstraint> constraints) {
+        return constraints.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    private static TableConstraint.@Nullable PrimaryKey primaryKey(TableName table, List<TableConstraint> constraints) {
+        List<TableConstraint.PrimaryKey> keys = only(TableConstraint.PrimaryKey.class, constraints);
+        if (keys.size() > 1) {
+            throw errorAt(
+                    keys.get(1),
+                    ErrorCode.INVALID_TABLE_DEFINITION,
+                    "multiple primary keys for table \"" + table + "\" are not allowed");
+        }
+        return keys.isEmpty() ? null : keys.get(0);
+    }
+
+    /** Returns the unique constraints, except for unnamed ones that repeat an earlier key. */
+    private static List<TableConstraint.Unique> uniqueConstraints(
+            List<TableConstraint> constraints, TableConstraint.@Nullable PrimaryKey key) {
+        Set<List<String>> seen = new HashSet<>();
+        if (key != null) {
+            seen.add(ConstraintSpecs.texts(key.columns()));
+        }
+        return only(TableConstraint.Unique.class, constraints).stream()
+                .filter(unique -> !unique.nullsDistinct()
+                        || seen.add(ConstraintSpecs.texts(unique.columns()))
+                        || unique.name() != null)
+                .toList();
+    }
+
+    private static void requireColumnNames(List<Identifier> names) {
+        ConstraintSpecs.requireDistinct(names, "table definition");
+        if (names.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "a table or view without columns is not supported");
+        }
+    }
+
+    /** Returns the columns of a table or view that a query defines. Explicit names replace the leading labels. */
+    static List<ColumnDef> columnsOf(
+            DdlContext ddl, List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
+        if (explicitNames.size() > results.size()) {
+            throw errorAt(explicitNames.get(0), ErrorCode.SYNTAX_ERROR, "too many column names were specified");
+        }
+        List<Identifier> names = new ArrayList<>(explicitNames);
+        List<ColumnDef> columns = new ArrayList<>();
+        for (ResultColumn result : results) {
+            if (names.size() == columns.size()) {
+                names.add(new Identifier(result.label(), true, statement.position()));
+            }
+            SqlType type = ddl.lockType(result.type());
+            if (type.baseType().kind() == TypeKind.ROW) {
+                throw errorAt(
+                        statement,
+                        ErrorCode.INVALID_TABLE_DEFINITION,
+                        "column \"" + result.label() + "\" has pseudo-type record");
+            }
+            columns.add(new ColumnDef(
+                    names.get(columns.size()).text(),
+                    type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type,
+                    true,
+                    null));
+        }
+        requireColumnNames(names);
+        return columns;
+    }
+
+    static void setOnCommit(DdlContext ddl, TableDef table, @Nullable OnCommit action) {
+        if (action != null && !table.name().isTemporary()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_TABLE_DEFINITION, "ON COMMIT can only be used on temporary tables");
+        }
+        if (action != null && action != OnCommit.PRESERVE_ROWS) {
+            ddl.session().setOnCommit(table.id(), action);
+        }
+    }
+
+    /** Empties or drops the temporary tables that have an ON COMMIT action, which are given by ID. */
+    public static void runOnCommit(Map<Long, OnCommit> actions, StatementScope scope) {
+        List<TableDef> dropped = new ArrayList<>();
+        actions.forEach((id, action) -> {
+            TableDef table = scope.view().catalog().table(id);
+            if (table != null && action == OnCommit.DROP) {
+                dropped.add(table);
+            } else if (table != null) {
+                deleteAll(table, scope, Cancellation.never());
+            }
+        });
+        new Dependencies(scope.schema()).drop(dropped, true);
+    }
+
+    /** Returns the unvalidated value of each table option, with null for DEFAULT. */
+    static Map<TableOption, @Nullable String> parseOptions(List<Option> nodes) {
+        Map<TableOption, @Nullable String> options = new EnumMap<>(TableOption.class);
+        for (Option node : nodes) {
+            TableOption option = TableOption.forName(node.name().text());
+            if (options.containsKey(option)) {
+                throw errorAt(
+                        node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
+            }
+            options.put(option, SettingValues.of(node.name().text(), node.value()));
+        }
+        return options;
+    }
+
+    private static SortedMap<String, String> validateOptions(List<Option> nodes) {
+        SortedMap<String, String> options = new TreeMap<>();
+        parseOptions(nodes).forEach((option, value) -> {
+            if (value != null) {
+                options.put(option.name(), option.validate(value));
+            }
+        });
+        return options;
+    }
+
+    /**
+     * Deletes the rows one by one, so that locking, rollback and online builds treat TRUNCATE like any other write.
+     * Referential actions do not run.
+     */
+    static void truncate(DdlContext ddl, Truncate node) {
+        List<TableDef> tables = new ArrayList<>(
+                node.tables().stream().map(ddl.names()::requireTable).distinct().toList());
+        for (int i = 0; i < tables.size(); i++) {
+            for (ForeignKeyReference reference :
+                    ddl.names().catalog().referencesTo(tables.get(i).id())) {
+                if (reference.key().isEnforced() && !tables.contains(reference.table())) {
+                    if (node.behavior() != DropBehavior.CASCADE) {
+                        throw referencedError(tables.get(i), reference);
+                    }
+                    tables.add(reference.table());
+                }
+            }
+        }
+        for (TableDef table : tables) {
+            if (node.restartIdentity()) {
+                for (SequenceDef sequence : ddl.dependencies().sequencesOwnedBy(table)) {
+                    ddl.schema().blockWriters(table);
+                    ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
+                    ddl.schema().restartSequence(sequence, sequence.options().start());
+                }
+            }
+            deleteAll(table, ddl.scope(), ddl.session().cancellation());
+        }
+    }
+
+    private static TarnException referencedError(TableDef table, ForeignKeyReference reference) {
+        return new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "cannot truncate a table referenced in a foreign key constraint")
+                .withDetail("Table \"" + reference.table().name() + "\" references \"" + table.name()
+                        + "\" through constraint \"" + reference.key().name() + "\".")
+                .withHint("Truncate both tables in one statement, or use TRUNCATE ... CASCADE.");
+    }
+
+    private static void deleteAll(TableDef table, StatementScope scope, Cancellation cancellation) {
+        RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
+        while (rows.next()) {
+            cancellation.throwIfCancelled();
+            scope.rows().truncate(table, rows.key(), rows.row());
+        }
+    }
+}

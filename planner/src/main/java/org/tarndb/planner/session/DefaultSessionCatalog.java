@@ -1,0 +1,131 @@
+package org.tarndb.planner.session;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.sequence.Sequences;
+
+/** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
+final class DefaultSessionCatalog implements SessionCatalog {
+    private static final int MAX_CACHED_NAMES = 1024;
+
+    private final DefaultSession session;
+    /** The latest values by sequence ID. */
+    private final Map<Long, Long> currentValues = new HashMap<>();
+
+    private long lastSequenceId;
+
+    /** The sequences that {@link #resolver} has found, so that an insert does not parse a name for each row. */
+    private final Map<String, SequenceDef> sequencesByName = new HashMap<>();
+
+    private @Nullable NameResolver resolver;
+
+    DefaultSessionCatalog(DefaultSession session) {
+        this.session = session;
+    }
+
+    @Override
+    public Catalog catalog() {
+        return session.transaction().latestCatalog();
+    }
+
+    private NameResolver names() {
+        Catalog catalog = catalog();
+        NameResolver names = resolver;
+        if (names == null
+                || names.catalog() != catalog
+                || !names.path().equals(session.searchPath())
+                || sequencesByName.size() > MAX_CACHED_NAMES) {
+            names = new NameResolver(catalog, session.searchPath());
+            resolver = names;
+            sequencesByName.clear();
+            currentValues.keySet().removeIf(id -> catalog.object(id) == null);
+        }
+        return names;
+    }
+
+    private SequenceDef sequence(String name) {
+        NameResolver names = names();
+        return sequencesByName.computeIfAbsent(name, text -> names.requireSequence(NameResolver.parse(text)));
+    }
+
+    private Sequences counters() {
+        return session.engine().database().sequences();
+    }
+
+    @Override
+    public @Nullable TableName find(String name) {
+        NameResolver names = names();
+        QualifiedName parsed = NameResolver.parse(name);
+        SchemaObject object = names.find(parsed);
+        if (object != null) {
+            return object.kind() == ObjectKind.TYPE ? null : object.name();
+        }
+        TableName index = names.resolveIndex(parsed);
+        return names.catalog().isNameInUse(index) ? index : null;
+    }
+
+    @Override
+    public String print(TableName name, boolean qualified) {
+        String simple = Identifiers.quote(name.name());
+        return !qualified && name.equals(find(simple)) ? simple : NameResolver.print(name);
+    }
+
+    @Override
+    public long nextValue(String name, Cancellation cancellation) {
+        SequenceDef sequence = writable(name, "nextval");
+        long value = counters().next(sequence, cancellation);
+        currentValues.put(sequence.id(), value);
+        lastSequenceId = sequence.id();
+        return value;
+    }
+
+    @Override
+    public long currentValue(@Nullable String name) {
+        SchemaObject sequence = name == null ? catalog().object(lastSequenceId) : sequence(name);
+        Long value = sequence == null ? null : currentValues.get(sequence.id());
+        if (value == null) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    (name == null ? "lastval" : "currval of sequence \"" + name + "\"")
+                            + " is not yet defined in this session");
+        }
+        return value;
+    }
+
+    @Override
+    public SequencePosition position(String name) {
+        return counters().position(sequence(name));
+    }
+
+    @Override
+    public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
+        SequenceDef sequence = writable(name, "setval");
+        counters().set(sequence, position, cancellation);
+        if (position.called()) {
+            currentValues.put(sequence.id(), position.value());
+        }
+    }
+
+    private SequenceDef writable(String name, String function) {
+        SequenceDef sequence = sequence(name);
+        if (session.readOnly()) {
+            throw new TarnException(
+                    ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + function + "() in a read-only transaction");
+        }
+        return sequence;
+    }
+}

@@ -1,0 +1,154 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
+
+/** Tests the durability of sequences and the other catalog objects on a file system that simulates power loss. */
+class SequenceCrashTest {
+    private static final Path DIRECTORY = Path.of("/db");
+
+    /** Runs an action on a deterministic schedule. The database is not closed unless the action closes it. */
+    private static void withDatabase(SimulatedFileSystem files, Consumer<Client> action) {
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
+            Env env = InMemoryDatabase.env(scheduler).withFiles(files);
+            Call<?> call = scheduler
+                    .actor("client")
+                    .submit(() -> action.accept(new Client(
+                            new SqlEngine(Database.open(DIRECTORY, env, DatabaseOptions.defaults()), () -> {}))));
+            scheduler.runUntilIdle();
+            if (call.failure() instanceof TarnException e) {
+                throw e;
+            }
+            call.result();
+        }
+    }
+
+    private static SimulatedFileSystem after(SimulatedFileSystem files, String... statements) {
+        withDatabase(files, client -> Arrays.stream(statements).forEach(client::run));
+        return files.crash(1);
+    }
+
+    private static long number(Client client, String sql) {
+        return (Long) Objects.requireNonNull(client.value(sql));
+    }
+
+    /** Draws values in every way, and records the highest one that a successful statement returned. */
+    private static void drawValues(Client client, AtomicLong highest) {
+        for (String durability : List.of("sync", "off", "sync")) {
+            client.run("SET transaction_durability = " + durability);
+            client.run("INSERT INTO t (v) SELECT generate_series(1, 45)");
+            highest.set(number(client, "SELECT max(nextval('t_id_seq')) FROM generate_series(1, 40)"));
+            client.run("BEGIN");
+            client.run("ALTER SEQUENCE t_id_seq RESTART");
+            client.run("SELECT nextval('t_id_seq')");
+            client.run("ROLLBACK");
+            client.run("CHECKPOINT");
+            highest.set(number(client, "SELECT nextval('t_id_seq')"));
+            client.run("ALTER SEQUENCE t_id_seq INCREMENT " + highest);
+            client.run("INSERT INTO t (v) VALUES (0)");
+            highest.set(number(client, "SELECT setval('t_id_seq', currval('t_id_seq') * 50)"));
+        }
+        highest.set(number(client, "SELECT nextval('t_id_seq')"));
+        client.session().engine().database().close();
+    }
+
+    @Test
+    void neverReissuesValueAfterPowerFailureAtAnyFileChange() {
+        SimulatedFileSystem initial = after(
+                new SimulatedFileSystem(),
+                "CREATE TABLE t (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v int)");
+        SimulatedFileSystem complete = initial.kill();
+        withDatabase(complete, client -> drawValues(client, new AtomicLong()));
+        assertTrue(complete.changes() > 60);
+        for (long cut = 0; cut < complete.changes(); cut++) {
+            SimulatedFileSystem files = initial.kill();
+            AtomicLong highest = new AtomicLong();
+            String name = "power cut at change " + cut;
+            files.cutPowerAt(cut);
+            try {
+                withDatabase(files, client -> drawValues(client, highest));
+            } catch (TarnException e) {
+                assertNotEquals(ErrorCode.INTERNAL_ERROR, e.code(), name);
+            }
+            withDatabase(files.crash(cut), client -> {
+                long used = Math.max(highest.get(), number(client, "SELECT coalesce(max(id), 0) FROM t"));
+                assertTrue(number(client, "SELECT nextval('t_id_seq')") > used, name);
+            });
+        }
+    }
+
+    @Test
+    void syncsJournalOncePerBlock() {
+        withDatabase(after(new SimulatedFileSystem(), "CREATE SEQUENCE s"), client -> {
+            for (int i = 1; i <= 10_000; i++) {
+                assertEquals(i, number(client, "SELECT nextval('s')"));
+            }
+            assertTrue(client.session().engine().database().journalStatistics().forces() < 15);
+        });
+    }
+
+    @Test
+    void keepsValuesDrawnByCreatingTransaction() {
+        withDatabase(
+                after(
+                        new SimulatedFileSystem(),
+                        "BEGIN",
+                        "CREATE SEQUENCE s",
+                        "SELECT nextval('s')",
+                        "CHECKPOINT",
+                        "COMMIT"),
+                client -> assertTrue(number(client, "SELECT nextval('s')") > 1));
+    }
+
+    @Test
+    void newSequenceDoesNotInheritPositionOfUncommittedOne() {
+        SimulatedFileSystem files =
+                after(new SimulatedFileSystem(), "BEGIN", "CREATE SEQUENCE s", "SELECT nextval('s')");
+        withDatabase(
+                after(files, "CREATE SEQUENCE s"), client -> assertEquals(1, number(client, "SELECT nextval('s')")));
+    }
+
+    @Test
+    void replaysCatalogObjectsAndDropsTemporaryOnes() {
+        SimulatedFileSystem files = after(
+                new SimulatedFileSystem(),
+                "CREATE TEMP TABLE scratch (id serial, v text)",
+                "INSERT INTO scratch (v) VALUES ('unsaved'), ('unsaved')",
+                "CHECKPOINT",
+                "UPDATE scratch SET v = v || id",
+                "CREATE UNIQUE INDEX ON scratch (v)",
+                "CREATE TABLE t (a int PRIMARY KEY, p int REFERENCES t)",
+                "INSERT INTO t VALUES (7, 7)",
+                "ALTER TABLE t ALTER a TYPE bigint, ADD n serial",
+                "CREATE VIEW v AS SELECT * FROM t",
+                "COMMENT ON VIEW v IS 'text'",
+                "ALTER TABLE t RENAME a TO b");
+        files.allFiles()
+                .forEach(file ->
+                        assertFalse(new String(files.contents(file), StandardCharsets.ISO_8859_1).contains("unsaved")));
+        withDatabase(files, client -> {
+            assertEquals("[[7, 1, text]]", client.text("SELECT a, n, obj_description('v') FROM v"));
+            client.run("DROP TABLE t CASCADE");
+            assertEquals(List.of(), List.copyOf(client.session().catalog().objects()));
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** Tests that run the SQL of other projects. */
+@NullMarked
+package org.tarndb.interop;
+
+import org.jspecify.annotations.NullMarked;

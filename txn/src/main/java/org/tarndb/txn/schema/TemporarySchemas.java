@@ -1,0 +1,44 @@
+package org.tarndb.txn.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitMode;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.view.WriteSet;
+
+/** The removal of temporary schemas when their session ends, or when a database opens after a crash. */
+public final class TemporarySchemas {
+    private TemporarySchemas() {}
+
+    /**
+     * Drops the matching schemas and their objects without waiting for the commit. No locks are needed, because other
+     * sessions cannot use these objects and permanent objects cannot depend on them.
+     */
+    public static void drop(CommitPipeline pipeline, Predicate<String> schemas) {
+        Catalog catalog = pipeline.tip().catalog();
+        List<CatalogChange> changes = new ArrayList<>();
+        for (SchemaObject object : catalog.objects()) {
+            if (schemas.test(object.name().schema())) {
+                changes.add(
+                        object instanceof TableDef
+                                ? new CatalogChange.DropTable(object.id())
+                                : new CatalogChange.DropObject(object.id()));
+            }
+        }
+        catalog.schemas().stream()
+                .filter(schemas)
+                .map(CatalogChange.DropSchema::new)
+                .forEach(changes::add);
+        if (!changes.isEmpty()) {
+            pipeline.prepare(
+                    new Changes(changes, WriteSet.EMPTY, Map.of()), CommitMode.DEFAULT.withSynchronous(false), null);
+        }
+    }
+}
