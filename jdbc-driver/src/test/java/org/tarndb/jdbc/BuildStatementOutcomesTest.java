@@ -149,7 +149,7 @@ class BuildStatementOutcomesTest {
                 "ALTER TABLE t ADD CONSTRAINT x UNIQUE (b) ONLINE",
                 "REINDEX INDEX y ONLINE",
                 "REINDEX TABLE t ONLINE",
-                "ALTER INDEX y CANCEL BUILD"
+                "ALTER INDEX y CANCEL BUILD", "ALTER INDEX y SET (max_rows_per_second = 1)"
             }) {
                 assertEquals(
                         "25006",

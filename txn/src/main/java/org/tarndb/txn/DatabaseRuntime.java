@@ -85,8 +85,7 @@ final class DatabaseRuntime {
         RunningBuilds running = new RunningBuilds();
         this.publications = Snapshots.attach(new PublicationService.Source(
                 name,
-                files == null ? env.entropy().nextUuid() : files.databaseId(),
-                env,
+                files == null ? env.entropy().nextUuid() : files.databaseId(), env, externalAccess,
                 files == null ? null : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
                 files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
                 version.csn(),
@@ -125,8 +124,11 @@ final class DatabaseRuntime {
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
         TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
-        publications.onConfirmed(confirmedVersion());
-    }
+        startPublications(); }
+
+ /** Holds the commit latch, because a resumed build may be reporting a newer version at the same time. */
+ private void startPublications() { pipeline.holdLatch();
+ try { publications.onConfirmed(confirmedVersion()); } finally { pipeline.releaseLatch(); } }
 
     /** Starts an empty database without files. */
     static DatabaseRuntime startInMemory(

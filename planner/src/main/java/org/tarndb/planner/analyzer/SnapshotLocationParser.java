@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.regex.Pattern;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -17,10 +18,13 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
  * Parser for table snapshot locations and their options. Stateless and thread-safe.
  *
  * <p>Options come from a WITH clause or from a percent-encoded query string, as in
- * {@code 's3://bucket/t?region=eu-west-1'}. The {@code snapshot()} table function supports only the query string.
+ * {@code 's3://bucket/t?object_store=eu'}. The {@code snapshot()} table function supports only the query string.
  */
 public final class SnapshotLocationParser {
-    private SnapshotLocationParser() {}
+    /** Matches user information in a URI, even if the secret contains a slash. */
+ private static final Pattern USER_INFO = Pattern.compile("[^/]*://[^/:@]*+(@|:[^@]*+@)");
+
+ private SnapshotLocationParser() {}
 
     /**
      * Parses a location. The query string is moved from the URI to the options.
@@ -28,7 +32,10 @@ public final class SnapshotLocationParser {
      * @throws TarnException INVALID_PARAMETER_VALUE if the location is malformed; SYNTAX_ERROR for a duplicate option
      */
     public static SnapshotLocation of(String location, List<Option> withClause) {
-        int queryStart = location.indexOf('?');
+        // Locations appear in the catalog, in system views and in error messages.
+ if (USER_INFO.matcher(location).lookingAt()) {
+ throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not contain credentials").withHint("Define them with the connection properties \"object_store.NAME.OPTION\"."); }
+ int queryStart = location.indexOf('?');
         String uri = queryStart < 0 ? location : location.substring(0, queryStart);
         if (uri.isBlank()) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not be empty")

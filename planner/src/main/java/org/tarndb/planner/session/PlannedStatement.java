@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.SnapshotSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,21 +28,22 @@ import org.tarndb.txn.view.ReadView;
  *     a plan chosen for empty tables can be very slow for full ones.
  * @param asOfNodes the AS OF nodes, each bound to the catalog of a historical version
  * @param snapshotScans the table snapshot scans, each bound to one snapshot version
+ * @param snapshotSources all table snapshots that planning opened, including those whose scans were optimized away
  */
 record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
-        List<SnapshotScan> snapshotScans) {
+        List<SnapshotScan> snapshotScans, List<SnapshotSource> snapshotSources) {
     /** A statement is replanned when a table grows or shrinks by this factor. */
     private static final long REPLAN_FACTOR = 8;
     /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_TABLE_ROWS = 256;
 
-    static PlannedStatement of(StatementPlan plan, ReadView view) {
+    static PlannedStatement of(StatementPlan plan, ReadView view, List<SnapshotSource> snapshotSources) {
         PlannedStatement planned =
-                new PlannedStatement(view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0));
+                new PlannedStatement(view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
         planned.collectAssumptions(plan.operators(), view);
         return planned;
     }
@@ -94,7 +96,10 @@ record PlannedStatement(
                 return false;
             }
         }
-        return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
+        for (SnapshotSource source : snapshotSources) {
+ context.tableSnapshot(source); // Applies this session's external-access policy to a shared plan.
+ }
+ return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
     }
 
     record TableSize(TableDef table, long rows) {}

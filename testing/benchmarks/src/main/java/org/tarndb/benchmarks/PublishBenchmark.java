@@ -38,11 +38,11 @@ public class PublishBenchmark {
     @Param("1")
     public double scale;
 
-    /** The {@code manifest_store} option, for example the JDBC URL of a running PostgreSQL server. */
+    /** The manifest store, for example the JDBC URL of a running PostgreSQL server. */
     @Param("object_store")
     public String manifestStore = "";
 
-    private final Target target = Target.tarn("jdbc:tarn:mem:publish");
+    private Target target;
     private TemporaryDirectory directory;
     private Connection keepAlive;
     private Connection duckDb;
@@ -53,7 +53,7 @@ public class PublishBenchmark {
     public void load() throws SQLException, IOException {
         directory = TemporaryDirectory.create();
         existingLocation = directory.path().resolve("existing");
-        keepAlive = target.connect();
+        target = Target.tarn("jdbc:tarn:mem:publish;allowed_locations=*;manifest_store.bench=" + manifestStore); keepAlive = target.connect();
         new Orders(scale).load(target);
         publishTo(existingLocation);
         duckDb = DriverManager.getConnection("jdbc:duckdb:");
@@ -84,8 +84,7 @@ public class PublishBenchmark {
     }
 
     private void publishTo(Path location) throws SQLException {
-        target.execute("PUBLISH TABLE " + target.table() + " TO '" + location + "' WITH (manifest_store = '"
-                + manifestStore + "')");
+        target.execute("PUBLISH TABLE " + target.table() + " TO '" + location + "' WITH (manifest_store = 'bench')");
     }
 
     private void executeInDuckDb(String sql) throws SQLException {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.access;
 
+import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ record AllowedLocations(boolean all, List<Path> directories, List<String> prefix
         try {
             URI uri = UserPath.toUri(entry);
             if (isFile(uri)) {
-                Path directory = UserPath.resolveLinks(Path.of(uri));
+                Path directory = UserPath.resolveLinks(pathOf(uri));
                 return directory != null && directories.add(directory);
             }
             String prefix = prefixOf(uri);
@@ -60,7 +61,10 @@ record AllowedLocations(boolean all, List<Path> directories, List<String> prefix
         return "file".equalsIgnoreCase(uri.getScheme());
     }
 
-    /** Tests a real path. Null stands for a path whose links cannot be resolved. */
+    /** Converts a {@code file:} URI. {@link Path#of(URI)} would reject unescaped non-ASCII characters. */
+ static Path pathOf(URI uri) { return new File(uri).toPath(); }
+
+ /** Tests a real path. Null stands for a path whose links cannot be resolved. */
     boolean containsPath(@Nullable Path realPath) {
         return all || (realPath != null && directories.stream().anyMatch(realPath::startsWith));
     }

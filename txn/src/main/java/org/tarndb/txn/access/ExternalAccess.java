@@ -126,7 +126,7 @@ public final class ExternalAccess {
      */
     public void requireUri(URI uri) {
         if (AllowedLocations.isFile(uri)) {
-            requirePath(Path.of(uri));
+            requirePath(AllowedLocations.pathOf(uri));
         } else if (!locations.containsUri(uri)) {
             throw notAllowed(uri);
         }

@@ -117,7 +117,7 @@ public final class Checkpointer implements AutoCloseable {
         env.waits().awaitUninterruptibly(request.done);
         TarnException error = request.error;
         if (error != null) {
-            LOGGER.log(System.Logger.Level.WARNING, "Shutdown checkpoint failed; keeping the journal", error);
+            LOGGER.log(System.Logger.Level.DEBUG, "Shutdown checkpoint failed; keeping the journal", error);
         }
     }
 
@@ -170,7 +170,7 @@ public final class Checkpointer implements AutoCloseable {
             trigger.onFailure(journal.sizeBytes());
         } finally {
             if (error != null && batch.isEmpty()) {
-                LOGGER.log(System.Logger.Level.WARNING, "Background checkpoint failed; keeping the journal", error);
+                LOGGER.log(System.Logger.Level.DEBUG, "Background checkpoint failed; keeping the journal", error);
             }
             for (Request request : batch) {
                 request.error = error;

@@ -1,5 +1,6 @@
 package org.tarndb.txn.snapshot;
 
+import org.tarndb.txn.access.ExternalAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,7 @@ public interface PublicationService extends AutoCloseable {
      * The database that a service publishes from. The suppliers must not be called while the database is being opened,
      * that is, before the first call to {@link #onConfirmed}.
      *
+     * @param access the policy for publications that run in the background
      * @param stateFile a file in the database directory for the service's own use, or null for an in-memory database
      * @param recoveredCsn the highest recovered CSN; saved state that refers to a later CSN is invalid
      * @param confirmed supplies the latest confirmed version
@@ -28,7 +30,7 @@ public interface PublicationService extends AutoCloseable {
     record Source(
             String name,
             UUID id,
-            Env env,
+            Env env, ExternalAccess access,
             @Nullable Path stateFile,
             Path temporaryDirectory,
             long recoveredCsn,
@@ -41,7 +43,7 @@ public interface PublicationService extends AutoCloseable {
 
     /**
      * Starts, updates and stops publications to match a version's catalog. Called when the database opens and then for
-     * each confirmed version. The commit latch may be held, so this method must not block.
+     * each confirmed version. The commit latch is held, so this method must not block.
      */
     default void onConfirmed(DatabaseVersion version) {}
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.snapshot;
 
+import org.tarndb.txn.access.ExternalAccess;
 import java.util.function.Consumer;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -7,7 +8,8 @@ import org.tarndb.storage.error.Cancellation;
 /**
  * The context of a call to a {@link SnapshotProvider}.
  *
+ * @param access the policy that the provider must apply to every location, object and store
  * @param warnings a callback for non-fatal failures; it runs on the calling thread and must not block or throw
  * @param cancellation aborts the call unless it has already taken effect
  */
-public record SnapshotCall(Env env, Consumer<String> warnings, Cancellation cancellation) {}
+public record SnapshotCall(Env env, ExternalAccess access, Consumer<String> warnings, Cancellation cancellation) {}

@@ -1,5 +1,6 @@
 package org.tarndb.txn.snapshot;
 
+import org.tarndb.txn.access.ExternalAccess;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,10 @@ public interface SnapshotProvider {
      * @throws org.tarndb.storage.error.TarnException if they are invalid, for example UNDEFINED_COLUMN or
      *     INVALID_PARAMETER_VALUE
      */
-    default void check(List<TableDef> tables, SnapshotLocation location) {}
+    default void check(ExternalAccess access, List<TableDef> tables, SnapshotLocation location) {}
+
+ /** Throws INSUFFICIENT_PRIVILEGE unless the policy allows the tables' locations and stores. */
+ default void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation location) {}
 
     /**
      * Checks that the location's table format supports expiry, without contacting a store.

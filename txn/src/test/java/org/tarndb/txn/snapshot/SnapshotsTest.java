@@ -1,5 +1,6 @@
 package org.tarndb.txn.snapshot;
 
+import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -27,8 +28,7 @@ class SnapshotsTest {
     private PublicationService attach(DatabaseVersion version) {
         return Snapshots.attach(new PublicationService.Source(
                 "test",
-                new UUID(0, 0),
-                Env.system(),
+                new UUID(0, 0), Env.system(), ExternalAccess.NONE,
                 directory.resolve("state"),
                 directory,
                 version.csn(),

@@ -1,5 +1,6 @@
 package org.tarndb.cli.snapshots;
 
+import java.util.Properties;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -27,8 +28,8 @@ final class Publisher implements AutoCloseable {
     private final Connection connection;
     private final String location;
 
-    Publisher(Path database, String location) throws SQLException {
-        this.connection = DriverManager.getConnection("jdbc:tarn:" + database);
+    Publisher(Path database, String location, Properties properties) throws SQLException {
+        this.connection = DriverManager.getConnection("jdbc:tarn:" + database, properties);
         this.location = location;
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.cli.snapshots;
 
+import java.io.StringReader;
+import java.util.Properties;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -12,8 +14,9 @@ import java.util.Objects;
 import org.tarndb.cli.support.Commands;
 
 /**
- * A {@link Publisher} in a child JVM. The parent sends the location and then one {@code BATCH [KILL_POINT]} line per
- * publication. The child replies with {@code result OUTCOME VERSION} and exits when its input is closed.
+ * A {@link Publisher} in a child JVM. The parent sends the connection properties, an empty line, the location, and then
+ * one {@code BATCH [KILL_POINT]} line per publication. The child replies with {@code result OUTCOME VERSION} and exits
+ * when its input is closed.
  */
 final class PublisherProcess implements AutoCloseable {
     private final Process process;
@@ -24,8 +27,8 @@ final class PublisherProcess implements AutoCloseable {
         process = Commands.startJvm(PublisherProcess.class, List.of(database.toString()));
         requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
         replies = process.inputReader(StandardCharsets.UTF_8);
-        // The location may contain a password, so keep it off the command line.
-        requests.println(CrashingObjectStore.SCHEME_PREFIX + destination.location(""));
+        // The properties may contain a password, so keep them off the command line.
+        destination.properties().store(requests, null); requests.println(); requests.println(CrashingObjectStore.SCHEME_PREFIX + destination.location(""));
     }
 
     void startPublishing(int batch) {
@@ -59,7 +62,9 @@ final class PublisherProcess implements AutoCloseable {
     /** Runs the child process. The only argument is the database directory. */
     public static void main(String[] args) throws SQLException, IOException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try (Publisher publisher = new Publisher(Path.of(args[0]), Objects.requireNonNull(input.readLine()))) {
+        Properties properties = new Properties();
+ for (String line; (line = input.readLine()) != null && !line.isEmpty(); ) { properties.load(new StringReader(line)); }
+ try (Publisher publisher = new Publisher(Path.of(args[0]), Objects.requireNonNull(input.readLine()), properties)) {
             for (String line; (line = input.readLine()) != null; ) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length > 1) {

@@ -43,7 +43,7 @@ final class SnapshotChecker implements AutoCloseable {
     SnapshotChecker(Destination destination) throws SQLException, IOException {
         this.destination = destination;
         objects = ObjectStores.open(URI.create(destination.uri()), destination.storeOptions(), Env.system());
-        connection = DriverManager.getConnection("jdbc:tarn:mem:");
+        connection = DriverManager.getConnection("jdbc:tarn:mem:", destination.properties());
     }
 
     void start() {

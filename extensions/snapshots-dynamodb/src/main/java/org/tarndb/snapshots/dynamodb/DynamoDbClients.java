@@ -1,8 +1,11 @@
 package org.tarndb.snapshots.dynamodb;
 
+import org.tarndb.snapshots.option.AccessKey;
 import java.time.Duration;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -35,7 +38,9 @@ final class DynamoDbClients {
         if (options.endpoint() != null) {
             builder.endpointOverride(options.endpoint()).region(Region.US_EAST_1);
         }
-        if (options.region() != null) {
+        AccessKey key = options.accessKey();
+ if (key != null) { builder.credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret()))); }
+ if (options.region() != null) {
             builder.region(Region.of(options.region()));
         }
         try {

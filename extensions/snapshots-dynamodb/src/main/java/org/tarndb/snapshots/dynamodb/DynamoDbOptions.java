@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.dynamodb;
 
+import org.tarndb.snapshots.option.AccessKey;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
@@ -21,11 +22,11 @@ import org.tarndb.storage.error.TarnException;
  * @param retryDelay the maximum delay before the first retry; it doubles with each further retry
  */
 record DynamoDbOptions(
-        String table, @Nullable URI endpoint, @Nullable String region, boolean create, Duration retryDelay) {
+        String table, @Nullable URI endpoint, @Nullable String region, @Nullable AccessKey accessKey, boolean create, Duration retryDelay) {
     private static final String REGION = "region";
     private static final String ENDPOINT = "endpoint";
     private static final String CREATE = "create";
-    private static final Set<String> NAMES = new TreeSet<>(Set.of(REGION, ENDPOINT, CREATE));
+    private static final Set<String> NAMES = new TreeSet<>(Set.of(REGION, ENDPOINT, CREATE, AccessKey.ID_OPTION, AccessKey.SECRET_OPTION));
     private static final Pattern TABLE = Pattern.compile("[A-Za-z0-9_.-]{3,255}");
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
@@ -42,13 +43,13 @@ record DynamoDbOptions(
         return new DynamoDbOptions(
                 table,
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
-                options.get(REGION),
+                options.get(REGION), AccessKey.of(options),
                 OptionValues.flag(CREATE, options.getOrDefault(CREATE, "false")),
                 RETRY_DELAY);
     }
 
     DynamoDbOptions withRetryDelay(Duration delay) {
-        return new DynamoDbOptions(table, endpoint, region, create, delay);
+        return new DynamoDbOptions(table, endpoint, region, accessKey, create, delay);
     }
 
     private static Map<String, String> options(String query) {

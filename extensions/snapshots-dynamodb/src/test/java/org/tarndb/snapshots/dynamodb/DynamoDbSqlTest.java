@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.dynamodb;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -32,7 +33,7 @@ class DynamoDbSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", Map.of("manifest_store.dynamo", manifestStore()));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20))", "CREATE TABLE u (x INT)");
         sql.run("INSERT INTO t VALUES (1, 'one'), (2, NULL)", "INSERT INTO u VALUES (7)");
     }
@@ -44,7 +45,7 @@ class DynamoDbSqlTest {
     }
 
     private String manifestStore() {
-        return "dynamodb:manifests?create=true&region=eu-west-1&endpoint=" + server.endpoint();
+        return "dynamodb:manifests?create=true&access_key_id=id&secret_access_key=secret&region=eu-west-1&endpoint=" + server.endpoint();
     }
 
     private void publish() throws SQLException {
@@ -52,8 +53,7 @@ class DynamoDbSqlTest {
     }
 
     private void publish(String tables) throws SQLException {
-        sql.run("PUBLISH TABLE " + tables + " TO '" + directory + "' WITH (manifest_store = '" + manifestStore()
-                + "')");
+        sql.run("PUBLISH TABLE " + tables + " TO '" + directory + "' WITH (manifest_store = 'dynamo')");
     }
 
     @Test
@@ -62,7 +62,7 @@ class DynamoDbSqlTest {
         sql.run("UPDATE t SET name = 'two' WHERE id = 2");
         sql.run("INSERT INTO u VALUES (8)");
         publish();
-        String t = "'" + directory.resolve("t") + "?manifest_store=" + URLEncoder.encode(manifestStore(), UTF_8) + "'";
+        String t = "'" + directory.resolve("t") + "?manifest_store=dynamo'";
         assertEquals(List.of("two"), sql.query("SELECT name FROM snapshot(" + t + ") WHERE id = 2"));
         assertEquals(List.of("null"), sql.query("SELECT name FROM snapshot(" + t + ", 1) WHERE id = 2"));
         assertEquals(List.of("2"), sql.query("SELECT COUNT(*) FROM snapshot('" + directory.resolve("u") + "')"));

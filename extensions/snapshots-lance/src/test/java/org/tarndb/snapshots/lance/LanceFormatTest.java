@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.lance;
 
+import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,7 +91,7 @@ class LanceFormatTest {
                     ? new ExternalManifestLog(rows, env.entropy(), (target, number, step, cause) -> {})
                     : new ObjectStoreOnlyLog((target, number, step, cause) -> {});
             return format.publish(new TableExport(
-                    new SnapshotCall(env, warning -> {}, cancellation),
+                    new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, cancellation),
                     "db",
                     new UUID(1, 2),
                     1,

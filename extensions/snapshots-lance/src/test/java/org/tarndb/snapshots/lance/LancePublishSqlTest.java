@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.lance;
 
+import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,7 +33,7 @@ class LancePublishSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", Map.of("allowed_locations", directory.toString(), "manifest_store.directory", "directory:" + directory.resolve("rows"), "manifest_store.jdbc", "jdbc:tarn:" + directory.resolve("db")));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20), price DECIMAL(10, 2))");
         sql.run("INSERT INTO t VALUES (1, 'one', 1.50), (2, NULL, NULL), (3, 'three', -3.00)");
     }
@@ -72,9 +73,9 @@ class LancePublishSqlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", ", manifest_store = 'directory:DIR/rows'", ", manifest_store = 'jdbc:tarn:DIR/db'"})
+    @ValueSource(strings = {"", ", manifest_store = 'directory'", ", manifest_store = 'jdbc'"})
     void publishesSuccessiveVersions(String store) throws SQLException, IOException {
-        String options = store.replace("DIR", directory.toString()) + ")";
+        String options = store + ")";
         for (int version = 1; version <= 3; version++) {
             sql.run("UPDATE t SET name = 'version " + version + "' WHERE id = 1");
             String published =
@@ -121,8 +122,11 @@ class LancePublishSqlTest {
                         + "' RETAIN 2 VERSIONS WITH (format = 'lance')");
     }
 
-    @Test
-    void rejectsIcebergOnlyStatements() throws SQLException {
+    @Test void deniesLinkThatLeavesAllowedLocation(@TempDir Path outside) throws IOException {
+ Files.createSymbolicLink(Files.createDirectory(directory.resolve("t")).resolve("data"), outside);
+ sql.fails("42501", "PUBLISH TABLE t" + to("t") + ")"); }
+
+ @Test void rejectsIcebergOnlyStatements() throws SQLException {
         sql.query("PUBLISH TABLE t" + to("t.lance") + ")");
         String from = " FROM '" + directory.resolve("t.lance") + "'";
         for (String statement : List.of(
@@ -136,7 +140,7 @@ class LancePublishSqlTest {
 
     @Test
     void rejectsMixingFormatsAtOneLocation() throws SQLException, IOException {
-        String store = "manifest_store = 'directory:" + directory.resolve("rows") + "')";
+        String store = "manifest_store = 'directory')";
         sql.query("PUBLISH TABLE t" + to("t") + ", " + store);
         sql.fails("55000", "PUBLISH TABLE t TO '" + directory.resolve("t") + "' WITH (" + store);
         sql.query("PUBLISH TABLE t TO '" + directory.resolve("other") + "' WITH (" + store);
@@ -144,8 +148,7 @@ class LancePublishSqlTest {
         assertEquals(sql.query("SELECT * FROM t ORDER BY id"), rows("t"));
         assertEquals(
                 3,
-                sql.query("SELECT * FROM snapshot('" + directory.resolve("other") + "?" + "manifest_store=directory:"
-                                + directory.resolve("rows") + "')")
+                sql.query("SELECT * FROM snapshot('" + directory.resolve("other") + "?" + "manifest_store=directory')")
                         .size());
     }
 

@@ -10,7 +10,7 @@ final class PublishMain {
     private PublishMain() {}
 
     public static void main(String[] arguments) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=*");
                 Statement sql = connection.createStatement()) {
             sql.execute("CREATE TABLE t (id INT PRIMARY KEY)");
             for (int attempt = 1; attempt <= 2; attempt++) {

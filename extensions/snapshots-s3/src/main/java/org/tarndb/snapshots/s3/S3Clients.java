@@ -1,9 +1,12 @@
 package org.tarndb.snapshots.s3;
 
+import org.tarndb.snapshots.option.AccessKey;
 import java.io.IOException;
 import java.time.Duration;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -61,7 +64,7 @@ record S3Clients(
             throw new TarnException(
                             ErrorCode.INVALID_PARAMETER_VALUE, "could not create an S3 client for " + location.uri(), e)
                     .withDetail(reason)
-                    .withHint("Set the \"region\" option or the AWS_REGION environment variable.");
+                    .withHint("Use a named object store with a \"region\" option, or set the AWS_REGION environment variable.");
         }
     }
 
@@ -78,7 +81,9 @@ record S3Clients(
         if (options.endpoint() != null) {
             builder.endpointOverride(options.endpoint());
         }
-        if (options.region() != null) {
+        AccessKey key = options.accessKey();
+ if (key != null) { builder.credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret()))); }
+ if (options.region() != null) {
             builder.region(Region.of(options.region()));
         } else if (options.endpoint() != null) {
             builder.region(Region.US_EAST_1);

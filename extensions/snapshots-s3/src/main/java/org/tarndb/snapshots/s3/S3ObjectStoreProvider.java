@@ -8,8 +8,7 @@ import org.tarndb.snapshots.objectstore.ObjectStoreProvider;
 import org.tarndb.storage.env.Env;
 
 /**
- * Opens object stores at {@code s3://bucket/prefix/}. Credentials come only from the AWS SDK's default provider chain.
- * The options are:
+ * Opens object stores at {@code s3://bucket/prefix/}. The options are:
  *
  * <ul>
  *   <li>{@code endpoint}: the URL of an S3-compatible service.
@@ -20,6 +19,7 @@ import org.tarndb.storage.env.Env;
  *   <li>{@code request_timeout}: the timeout of one attempt in seconds, 30 by default. One second is added for every
  *       128 KiB transferred.
  *   <li>{@code attempts}: the maximum number of attempts for an idempotent request, 3 by default.
+ *   <li>{@code access_key_id} and {@code secret_access_key}: replace the AWS SDK's default credential chain.
  * </ul>
  *
  * <p>The principal needs s3:GetObject, s3:PutObject, s3:DeleteObject, s3:AbortMultipartUpload and s3:ListBucket.

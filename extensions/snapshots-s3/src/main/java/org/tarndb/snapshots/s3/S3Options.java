@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.s3;
 
+import org.tarndb.snapshots.option.AccessKey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.tarndb.storage.error.TarnException;
 /** The parsed options that {@link S3ObjectStoreProvider} documents. */
 record S3Options(
         @Nullable URI endpoint,
-        @Nullable String region,
+        @Nullable String region, @Nullable AccessKey accessKey,
         boolean pathStyle,
         int partSizeBytes,
         Duration requestTimeout,
@@ -24,7 +25,7 @@ record S3Options(
     private static final String PART_SIZE = "part_size";
     private static final String REQUEST_TIMEOUT = "request_timeout";
     private static final String ATTEMPTS = "attempts";
-    private static final Set<String> NAMES = Set.of(ENDPOINT, REGION, PATH_STYLE, PART_SIZE, REQUEST_TIMEOUT, ATTEMPTS);
+    private static final Set<String> NAMES = Set.of(ENDPOINT, REGION, PATH_STYLE, PART_SIZE, REQUEST_TIMEOUT, ATTEMPTS, AccessKey.ID_OPTION, AccessKey.SECRET_OPTION);
 
     /** S3's minimum size for every part except the last. */
     private static final int MIN_PART_BYTES = 5 << 20;
@@ -44,7 +45,7 @@ record S3Options(
         OptionValues.requireKnown("an S3 object store", options.keySet(), NAMES);
         return new S3Options(
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
-                options.get(REGION),
+                options.get(REGION), AccessKey.of(options),
                 OptionValues.flag(PATH_STYLE, options.getOrDefault(PATH_STYLE, "false")),
                 partSize(options.getOrDefault(PART_SIZE, String.valueOf(DEFAULT_PART_BYTES))),
                 Duration.ofSeconds(OptionValues.number(
@@ -54,7 +55,7 @@ record S3Options(
     }
 
     S3Options withListPageSize(int size) {
-        return new S3Options(endpoint, region, pathStyle, partSizeBytes, requestTimeout, attempts, size);
+        return new S3Options(endpoint, region, accessKey, pathStyle, partSizeBytes, requestTimeout, attempts, size);
     }
 
     /** Returns the timeout for one attempt of a request that transfers the given number of bytes. */

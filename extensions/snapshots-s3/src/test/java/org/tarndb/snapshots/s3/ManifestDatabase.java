@@ -34,7 +34,7 @@ enum ManifestDatabase {
 
     private static final AtomicInteger COUNT = new AtomicInteger();
 
-    /** Returns the value of the {@code manifest_store} option. */
+    /** Returns the value of a {@code manifest_store.NAME} property. */
     abstract String option();
 
     /** Returns the stores for the current test tier. */

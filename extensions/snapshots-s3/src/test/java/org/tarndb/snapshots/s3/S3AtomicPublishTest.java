@@ -1,8 +1,10 @@
 package org.tarndb.snapshots.s3;
 
+import java.sql.Connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.Statement;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -119,8 +121,7 @@ class S3AtomicPublishTest {
     }
 
     private static boolean tryToPublish(S3SqlClient sql) throws SQLException {
-        try (SqlClient other = new SqlClient(sql.url())) {
-            other.run("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("test:" + sql.store()));
+        try (Connection other = sql.newConnection(); Statement statement = other.createStatement()) { statement.execute("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("s3", "faulty"));
             return true;
         } catch (SimulatedCrash e) {
             return false;

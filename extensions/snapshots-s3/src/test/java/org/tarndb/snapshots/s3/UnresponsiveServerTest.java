@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.s3;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,8 +23,12 @@ import org.tarndb.storage.testkit.Interleavings;
 /** Tests that cancellation and query timeouts end a statement while S3 accepts requests but never responds. */
 @Timeout(60)
 class UnresponsiveServerTest {
-    private static S3SqlClient createTable(String manifestStore) throws SQLException {
-        S3SqlClient sql = new S3SqlClient(manifestStore);
+    /** Creates a client whose object store "proxy" has a one-hour request timeout. */
+ private static S3SqlClient createTable(String manifestStore, FaultInjectingProxy proxy) throws SQLException {
+ Map<String, String> stores = S3SqlClient.stores(manifestStore, S3Server.INSTANCE.port());
+ S3Server.optionsAt(proxy.port()).forEach((name, value) -> stores.put("object_store.proxy." + name, value));
+ stores.put("object_store.proxy.request_timeout", "3600");
+ S3SqlClient sql = new S3SqlClient(S3Server.INSTANCE.newLocation(), stores);
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)", "INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)");
         return sql;
     }
@@ -34,7 +39,7 @@ class UnresponsiveServerTest {
 
     /** Runs a statement and cancels it once a request hangs. Returns the SQLSTATE, or "" on success. */
     private static String runAndCancel(S3SqlClient sql, String text, CountDownLatch hanging) throws Exception {
-        try (Connection connection = DriverManager.getConnection(sql.url());
+        try (Connection connection = sql.newConnection();
                 Statement statement = connection.createStatement()) {
             Thread canceller = new Thread(() -> cancelAfter(hanging, statement));
             canceller.start();
@@ -68,10 +73,9 @@ class UnresponsiveServerTest {
                 "CREATE TAG x ON '%s'%s"
             })
     void cancelEndsStatement(String text) throws Exception {
-        try (S3SqlClient sql = createTable("object_store");
-                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy)) {
             CountDownLatch hanging = proxy.hangAfter(0);
-            String statement = String.format(text, sql.uri("t"), sql.withLongTimeout(proxy.port()));
+            String statement = String.format(text, sql.uri("t"), sql.with("proxy", "main"));
             assertEquals("57014", runAndCancel(sql, statement, hanging));
         }
     }
@@ -79,10 +83,9 @@ class UnresponsiveServerTest {
     /** Covers the requests of both planning and execution. */
     @Test
     void cancelEndsQueryAtEveryRequest() throws Exception {
-        try (S3SqlClient sql = createTable("object_store");
-                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy)) {
             sql.run(publish(sql, sql.with()));
-            String query = "SELECT sum(x + id) FROM " + sql.snapshotWithLongTimeout("t", proxy.port());
+            String query = "SELECT sum(x + id) FROM snapshot('" + sql.uri("t") + "?object_store=proxy')";
             proxy.hangAfter(Integer.MAX_VALUE);
             assertEquals(List.of("10"), sql.query(query));
             int requests = proxy.requests().size();
@@ -108,12 +111,11 @@ class UnresponsiveServerTest {
 
     @Test
     void queryTimeoutEndsStatement() throws Exception {
-        try (S3SqlClient sql = createTable("object_store");
-                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy);
                 Statement statement = sql.connection().createStatement()) {
             proxy.hangAfter(0);
             statement.setQueryTimeout(1);
-            String query = "SELECT * FROM " + sql.snapshotWithLongTimeout("t", proxy.port());
+            String query = "SELECT * FROM snapshot('" + sql.uri("t") + "?object_store=proxy')";
             SQLException failed = assertThrows(SQLException.class, () -> statement.executeQuery(query));
             assertEquals("57014", failed.getSQLState(), failed::toString);
         }
@@ -140,19 +142,17 @@ class UnresponsiveServerTest {
 
     /** Returns the requests for the second version, which exclude the one-time probe. */
     private static List<String> publishRequests(ManifestDatabase manifests) throws Exception {
-        try (S3SqlClient sql = createTable(manifests.option());
-                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
-            sql.run(publish(sql, sql.withLongTimeout(proxy.port())), "UPDATE t SET x = 1");
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable(manifests.option(), proxy)) {
+            sql.run(publish(sql, sql.with("proxy", "main")), "UPDATE t SET x = 1");
             proxy.hangAfter(Integer.MAX_VALUE);
-            sql.run(publish(sql, sql.withLongTimeout(proxy.port())));
+            sql.run(publish(sql, sql.with("proxy", "main")));
             return proxy.requests();
         }
     }
 
     private static void publishOnce(ManifestDatabase manifests, int forwarded) throws Exception {
-        try (S3SqlClient sql = createTable(manifests.option());
-                FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port())) {
-            String publish = publish(sql, sql.withLongTimeout(proxy.port()));
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable(manifests.option(), proxy)) {
+            String publish = publish(sql, sql.with("proxy", "main"));
             sql.run(publish, "UPDATE t SET x = 1");
             CountDownLatch hanging = proxy.hangAfter(forwarded);
             String state = runAndCancel(sql, publish, hanging);

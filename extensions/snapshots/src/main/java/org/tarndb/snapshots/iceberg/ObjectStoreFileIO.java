@@ -42,7 +42,7 @@ public final class ObjectStoreFileIO implements FileIO {
 
     private final transient ObjectStore store;
     private final transient PutBatch batch;
-    private final transient IcebergLocations locations;
+    private final transient IcebergLocations locations; private final String table;
     private final transient ConcurrentLinkedQueue<String> writtenKeys = new ConcurrentLinkedQueue<>();
     private final transient Cache<String, byte[]> contents = Caffeine.newBuilder()
             .executor(Runnable::run)
@@ -50,10 +50,11 @@ public final class ObjectStoreFileIO implements FileIO {
             .weigher((String key, byte[] content) -> content.length)
             .build();
 
-    public ObjectStoreFileIO(ObjectStore store) {
+    /** Creates an instance that accesses only the table with key prefix {@code table}, which ends with a slash. */
+ public ObjectStoreFileIO(ObjectStore store, String table) {
         this.store = store;
         this.batch = store.batch();
-        this.locations = new IcebergLocations(store);
+        this.locations = new IcebergLocations(store); this.table = table;
     }
 
     /** Returns the absolute location of a key, as written in Iceberg metadata. */
@@ -62,7 +63,7 @@ public final class ObjectStoreFileIO implements FileIO {
     }
 
     public String key(String location) {
-        return locations.key(location);
+        return locations.key(location, table);
     }
 
     /** Returns the keys that this instance has written and not deleted. */

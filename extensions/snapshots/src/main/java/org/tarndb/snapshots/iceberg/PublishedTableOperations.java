@@ -39,7 +39,7 @@ public final class PublishedTableOperations implements TableOperations {
     public PublishedTableOperations(ObjectStore store, MetadataLog log, String table) {
         this.log = log;
         this.table = table;
-        this.io = new ObjectStoreFileIO(store);
+        this.io = new ObjectStoreFileIO(store, table);
     }
 
     /** Returns the version of {@link #current}, or null if the table does not exist. */

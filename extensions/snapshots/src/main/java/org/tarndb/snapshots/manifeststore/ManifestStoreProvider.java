@@ -7,7 +7,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** A manifest store plugin, discovered with {@link java.util.ServiceLoader}. Implementations must be thread-safe. */
 public interface ManifestStoreProvider {
-    /** Returns the lower-case prefix before the colon in the {@code manifest_store} option. */
+    /** Returns the lower-case prefix before the colon in a {@code manifest_store.NAME} connection property. */
     String kind();
 
     /**

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SecretRedactor {
     private static final String HIDDEN = "***";
     private static final Pattern NAMED = Pattern.compile(
-            "((?:password|passwd|pwd|secret|token|accesskey)[\\w.-]*\\s*[=:]\\s*)([^;&,\\s]+)",
+            "((?:password|passwd|pwd|secret|token|accesskey)[\\w.-]*\\s*[=:]\\s*)(\\{[^}]*}|[^;&\\s]+)",
             Pattern.CASE_INSENSITIVE);
     private static final Pattern USER_INFO = Pattern.compile("(://[^/@:\\s]*:)([^/@\\s]+)@");
 
@@ -35,7 +35,8 @@ final class SecretRedactor {
 
     /** Creates a filter for the secrets in a connection's URL and properties. */
     static SecretRedactor of(String url, Properties properties) {
-        Set<String> secrets = new LinkedHashSet<>();
+        // The whole URL comes first, because it may hold a password in a syntax that the patterns do not cover.
+ Set<String> secrets = new LinkedHashSet<>(List.of(url));
         for (String name : properties.stringPropertyNames()) {
             if (NAMED.matcher(name + "=x").matches()) {
                 secrets.add(properties.getProperty(name));

@@ -30,15 +30,16 @@ public final class ProbeCache {
     /**
      * Probes a store unless it passed within the last hour.
      *
+     * @param prefix a key prefix under which the caller may write
      * @param options the options that the store was opened with
      * @throws IOException if the store is unreachable
      * @throws org.tarndb.storage.error.TarnException OBJECT_STORE_UNSAFE if the probe fails
      */
-    public void check(ObjectStore store, Map<String, String> options) throws IOException {
+    public void check(ObjectStore store, String prefix, Map<String, String> options) throws IOException {
         Store key = new Store(store.location(), Map.copyOf(options));
         // Not a loading get: waiting for another caller's probe could not be canceled.
         if (passed.getIfPresent(key) == null) {
-            PutIfAbsentProbe.check(store, "", env.entropy());
+            PutIfAbsentProbe.check(store, prefix, env.entropy());
             passed.put(key, true);
         }
     }

@@ -24,8 +24,7 @@ public final class OptionValues {
         for (String name : new TreeSet<>(names)) {
             if (!known.contains(name)) {
                 throw invalid("unrecognized option \"" + name + "\" for " + store)
-                        .withHint("Valid table options are format, manifest_store, partition_by and sort_by."
-                                + (known.isEmpty() ? "" : " Valid store options are " + new TreeSet<>(known) + "."));
+                        .withHint(known.isEmpty() ? null : "Valid store options are " + new TreeSet<>(known) + ".");
             }
         }
     }

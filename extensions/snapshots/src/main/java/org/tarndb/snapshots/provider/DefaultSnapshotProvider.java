@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.provider;
 
+import org.tarndb.txn.access.ExternalAccess;
 import static org.tarndb.snapshots.iceberg.IcebergErrors.translate;
 
 import java.time.Duration;
@@ -77,7 +78,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         TableOptions options = TableOptions.of(request.location());
         options.requireKnownTables(
                 request.tables().stream().map(DefaultSnapshotProvider::nameOf).toList());
-        List<TableLocation> tableLocations = tableLocations(request.location(), request.tables());
+        List<TableLocation> tableLocations = tableLocations(request.call().access(), request.location(), request.tables());
         if (!tableLocations.get(0).isIceberg()) {
             return new FormatPublisher(format(tableLocations.get(0), options), stores(request.call()), request)
                     .publish(tableLocations);
@@ -110,13 +111,15 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     @Override
-    public void check(List<TableDef> tables, SnapshotLocation destination) {
+    public void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) { tableLocations(access, destination, tables); }
+
+ @Override public void check(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) {
         TableOptions options = TableOptions.of(destination);
         options.requireKnownTables(
                 tables.stream().map(DefaultSnapshotProvider::nameOf).toList());
-        TableLocation target = tableLocations(destination, tables).get(0);
+        TableLocation target = tableLocations(access, destination, tables).get(0);
         ObjectStores.check(target.root(), target.storeOptions());
-        String manifestStore = target.manifestStoreName();
+        String manifestStore = target.manifestStoreAddress();
         if (manifestStore != null) {
             ManifestStores.check(manifestStore);
         }
@@ -156,14 +159,14 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     /** Resolves the location of each table, ignoring layout options. */
-    private static List<TableLocation> tableLocations(SnapshotLocation destination, List<TableDef> tables) {
+    private static List<TableLocation> tableLocations(ExternalAccess access, SnapshotLocation destination, List<TableDef> tables) {
         SnapshotLocation location = TableOptions.of(destination).location();
         if (tables.size() == 1 && !location.isParent()) {
-            return List.of(TableLocation.ofTable(location));
+            return List.of(TableLocation.ofTable(access, location));
         }
         List<TableLocation> tableLocations = new ArrayList<>();
         for (TableDef table : tables) {
-            TableLocation target = TableLocation.resolve(location, nameOf(table));
+            TableLocation target = TableLocation.resolve(access, location, nameOf(table));
             if (tableLocations.stream().anyMatch(other -> other.prefix().equals(target.prefix()))) {
                 throw new TarnException(
                                 ErrorCode.INVALID_PARAMETER_VALUE,
@@ -177,9 +180,9 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     /** Resolves a location for reading, tagging or expiry, which only Iceberg tables support. */
-    private static TableLocation resolveIceberg(SnapshotLocation location) {
+    private static TableLocation resolveIceberg(ExternalAccess access, SnapshotLocation location) {
         checkIsIceberg(location);
-        return TableLocation.ofTable(location);
+        return TableLocation.ofTable(access, location);
     }
 
     private static void checkIsIceberg(SnapshotLocation location) {
@@ -200,7 +203,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     @Override
     public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
         return translate(location, () -> {
-            try (TableHandle target = TableHandle.openForRead(call, resolveIceberg(location), stores(call))) {
+            try (TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(),location), stores(call))) {
                 return TableHistory.read(target).infos();
             }
         });
@@ -212,7 +215,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     private SnapshotTable openTable(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
-        TableHandle target = TableHandle.openForRead(call, resolveIceberg(location), stores(call));
+        TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(),location), stores(call));
         try {
             TableHistory history = TableHistory.read(target);
             return new IcebergSnapshotTable(target, history, history.choose(version), call.cancellation());
@@ -234,7 +237,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
 
     private void changeTags(SnapshotCall call, SnapshotLocation location, Consumer<TableTags> change) {
         translate(location, () -> {
-            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(location), stores(call))) {
+            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(),location), stores(call))) {
                 return ConflictRetry.run(target, () -> {
                     TableTags tags = new TableTags(target, TableHistory.read(target));
                     call.cancellation().throwIfCancelled();
@@ -252,7 +255,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
         return translate(location, () -> {
-            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(table), stores(call))) {
+            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(),table), stores(call))) {
                 SnapshotExpiry expiry = new SnapshotExpiry(call, target);
                 return ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan));
             }
@@ -285,10 +288,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             SnapshotLocation destination,
             List<TableDef> tables,
             BiConsumer<ManifestLog, ManifestTable> action) {
-        for (TableLocation tableLocation : tableLocations(destination, tables)) {
-            if (tableLocation.manifestStoreName() == null) {
-                continue;
-            }
+        if (!TableLocation.namesManifestStore(destination)) { return; }
+ for (TableLocation tableLocation : tableLocations(call.access(), destination, tables)) {
             ManifestNaming naming = tableLocation.isIceberg()
                     ? ManifestNaming.ICEBERG_PATHS
                     : TableFormat.find(tableLocation.format()).naming();
@@ -319,7 +320,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             SnapshotCall call = request.call();
             // The format may use its own threads, but warnings must be delivered in the calling thread.
             Queue<String> warnings = new ConcurrentLinkedQueue<>();
-            SnapshotCall collecting = new SnapshotCall(call.env(), warnings::add, call.cancellation());
+            SnapshotCall collecting = new SnapshotCall(call.env(), call.access(), warnings::add, call.cancellation());
             try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
                 return publish(locations, collecting, handle);
             } finally {

@@ -48,14 +48,14 @@ final class StoreCache implements AutoCloseable {
      * @throws TarnException MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
      */
     ResourceCache.@Nullable Lease<ExternalManifestStore> manifests(TableLocation location) {
-        String name = location.manifestStoreName();
-        if (name == null) {
+        String address = location.manifestStoreAddress();
+        if (address == null) {
             return null;
         }
         try {
-            return ManifestStores.isRemote(name)
-                    ? manifests.acquire(name, () -> ManifestStores.open(name, env))
-                    : new UncachedLease(ManifestStores.open(name, env));
+            return ManifestStores.isRemote(address)
+                    ? manifests.acquire(address, () -> ManifestStores.open(address, env))
+                    : new UncachedLease(ManifestStores.open(address, env));
         } catch (IOException e) {
             throw new TarnException(
                     ErrorCode.MANIFEST_STORE_FAILED, "could not open manifest store: " + e.getMessage(), e);

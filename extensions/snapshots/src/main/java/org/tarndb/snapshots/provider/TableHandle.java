@@ -50,9 +50,8 @@ final class TableHandle implements AutoCloseable {
         this.objectLease = objectLease;
         this.manifestLease = manifestLease;
         this.grace = new GracePeriod(call.env(), call.cancellation());
-        this.store =
-                objectLease.get().withCancellation(new StoreCancellation(call.cancellation(), grace.cancellation()));
-        this.commitStore = objectLease.get().withCancellation(StoreCancellation.of(grace.cancellation()));
+        ObjectStore checked = new CheckedObjectStore(objectLease.get(), call.access()); this.store = checked.withCancellation(new StoreCancellation(call.cancellation(), grace.cancellation()));
+        this.commitStore = checked.withCancellation(StoreCancellation.of(grace.cancellation()));
         this.manifests = manifestLease == null
                 ? new ObjectStoreOnlyLog(warnings)
                 : new ExternalManifestLog(manifestLease.get(), call.env().entropy(), warnings);
@@ -65,7 +64,7 @@ final class TableHandle implements AutoCloseable {
      * @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
      */
     static TableHandle openForWrite(SnapshotCall call, TableLocation tableLocation, StoreCache stores) {
-        return open(call, tableLocation, stores, store -> stores.probes().check(store, tableLocation.storeOptions()));
+        return open(call, tableLocation, stores, store -> stores.probes().check(store, tableLocation.prefix(), tableLocation.storeOptions()));
     }
 
     /** Opens the stores without the probe, which would need write permission. */
@@ -84,9 +83,10 @@ final class TableHandle implements AutoCloseable {
         ResourceCache.Lease<ObjectStore> objects = null;
         try {
             objects = stores.objects(tableLocation);
-            check.check(objects.get().withCancellation(StoreCancellation.of(call.cancellation())));
+            check.check(new CheckedObjectStore(objects.get(), call.access()).withCancellation(StoreCancellation.of(call.cancellation())));
             call.cancellation().throwIfCancelled();
-            return new TableHandle(call, tableLocation, objects, stores.manifests(tableLocation));
+            // Opening a manifest store creates its tables, and reading through it completes unfinished commits.
+ return new TableHandle(call, tableLocation, objects, call.access().isReadOnly() ? null : stores.manifests(tableLocation));
         } catch (IOException e) {
             close(objects);
             throw StoreErrors.ioFailure("connect to object store", tableLocation.root(), e);
@@ -124,7 +124,7 @@ final class TableHandle implements AutoCloseable {
     }
 
     private static ManifestTable table(ObjectStore objects, String prefix, ManifestNaming naming) {
-        return new ManifestTable(new ObjectStoreFileIO(objects).location(prefix), objects, prefix, naming);
+        return new ManifestTable(new ObjectStoreFileIO(objects, prefix).location(prefix), objects, prefix, naming);
     }
 
     /** Returns the table's absolute URI. */
@@ -140,7 +140,7 @@ final class TableHandle implements AutoCloseable {
     /** Returns the size of the object at an Iceberg location, or 0 if it does not exist. */
     long sizeOf(String location) {
         try {
-            return store.head(new ObjectStoreFileIO(store).key(location))
+            return store.head(new ObjectStoreFileIO(store, tableLocation.prefix()).key(location))
                     .map(ObjectInfo::sizeBytes)
                     .orElse(0L);
         } catch (IOException e) {

@@ -1,5 +1,9 @@
 package org.tarndb.snapshots.provider;
 
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tarndb.txn.access.ExternalAccess;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.HashMap;
@@ -17,22 +21,24 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
- * The parsed location of a published table.
+ * The parsed location of a published table. Creating one applies the external-access policy, and stores can be opened
+ * only through one.
  *
  * @param root the object store's URI, with a trailing slash
  * @param prefix the table's key prefix, with a trailing slash
  * @param format the lower-case table format
- * @param manifestStore the {@code manifest_store} option, or null
- * @param storeOptions the remaining options, which are passed to the object store
+ * @param manifestStore the manifest store's address, {@value ManifestStores#NONE}, or null if it is unspecified
+ * @param storeOptions the options of the named object store
  */
 record TableLocation(
         URI root, String prefix, String format, @Nullable String manifestStore, Map<String, String> storeOptions) {
     static final String FORMAT = "format";
     static final String MANIFEST_STORE = "manifest_store";
-    private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
+    private static final String OBJECT_STORE = "object_store";
+ private static final List<String> OPTIONS = List.of(FORMAT, MANIFEST_STORE, OBJECT_STORE);
 
     /** Parses a location that refers to a single table. */
-    static TableLocation ofTable(SnapshotLocation location) {
+    static TableLocation ofTable(ExternalAccess access, SnapshotLocation location) {
         URI uri = uri(location.uri());
         String path = stripTrailingSlashes(uri.getPath());
         int slash = path.lastIndexOf('/');
@@ -40,13 +46,13 @@ record TableLocation(
         if (name.isEmpty()) {
             throw invalid(location.uri(), "path must end with a table name");
         }
-        return of(location, uri, path.substring(0, slash + 1), name);
+        return of(access, location, uri, path.substring(0, slash + 1), name);
     }
 
     /** Resolves a table name against a parent location. */
-    static TableLocation resolve(SnapshotLocation location, String name) {
+    static TableLocation resolve(ExternalAccess access, SnapshotLocation location, String name) {
         URI uri = uri(location.uri());
-        return of(location, uri, stripTrailingSlashes(uri.getPath()) + "/", name);
+        return of(access, location, uri, stripTrailingSlashes(uri.getPath()) + "/", name);
     }
 
     /** Returns the commit authority. An explicit {@value ManifestStores#NONE} takes over from a manifest store. */
@@ -59,9 +65,9 @@ record TableLocation(
                 : CommitAuthority.MANIFEST_STORE;
     }
 
-    /** Returns the name of the external manifest store, or null if there is none. */
+    /** Returns the address of the external manifest store, or null if there is none. */
     @Nullable
-    String manifestStoreName() {
+    String manifestStoreAddress() {
         return authority() == CommitAuthority.MANIFEST_STORE ? manifestStore : null;
     }
 
@@ -74,14 +80,13 @@ record TableLocation(
         return location.options().getOrDefault(FORMAT, TableFormat.ICEBERG).toLowerCase(Locale.ROOT);
     }
 
-    private static TableLocation of(SnapshotLocation location, URI uri, String rootPath, String name) {
-        Map<String, String> options = new HashMap<>(location.options());
-        options.remove(FORMAT);
-        String manifestStore = options.remove(MANIFEST_STORE);
+    private static TableLocation of(ExternalAccess access, SnapshotLocation location, URI uri, String rootPath, String name) {
+ requireKnown(location.options().keySet());
+ String objectStore = location.options().get(OBJECT_STORE);
         try {
             URI root = new URI(uri.getScheme(), uri.getAuthority(), rootPath, null, null);
-            return new TableLocation(
-                    root, ObjectKeys.check(name) + "/", formatOf(location), manifestStore, Map.copyOf(options));
+            access.requireUri(new URI(uri.getScheme(), uri.getAuthority(), rootPath + ObjectKeys.check(name), null, null));
+ return new TableLocation(root, name + "/", formatOf(location), namesManifestStore(location) ? access.manifestStore(manifestStoreOf(location)) : location.options().get(MANIFEST_STORE), objectStore == null ? Map.of() : access.objectStore(objectStore));
         } catch (URISyntaxException | IllegalArgumentException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
@@ -90,7 +95,22 @@ record TableLocation(
         }
     }
 
-    private static String stripTrailingSlashes(String path) {
+    /** Returns whether a location refers to an external manifest store. */
+ static boolean namesManifestStore(SnapshotLocation location) { return !manifestStoreOf(location).equals(ManifestStores.NONE); }
+
+ private static String manifestStoreOf(SnapshotLocation location) { return location.options().getOrDefault(MANIFEST_STORE, ManifestStores.NONE); }
+
+ /** Rejects all options of the stores themselves, because they choose servers and carry secrets. */
+ private static void requireKnown(Set<String> options) {
+ for (String option : new TreeSet<>(options)) { if (!OPTIONS.contains(option)) {
+ throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized option \"" + option + "\"")
+ .withDetail("Valid options are format, manifest_store, object_store, partition_by and sort_by.")
+ .withHint("Set store options with the connection properties \"object_store.NAME.OPTION\"."); } } }
+
+ /** Omits the stores, whose configuration may contain secrets. */
+ @Override public String toString() { return root + prefix; }
+
+ private static String stripTrailingSlashes(String path) {
         String trimmed = path;
         while (trimmed.endsWith("/")) {
             trimmed = trimmed.substring(0, trimmed.length() - 1);
@@ -103,9 +123,7 @@ record TableLocation(
             throw invalid(text, "location is empty");
         }
         try {
-            URI uri = SCHEME.matcher(text).matches()
-                    ? URI.create(text)
-                    : UserPath.of(text).toUri();
+            URI uri = UserPath.toUri(text);
             if (uri.getPath() == null) {
                 throw invalid(text, "path must start with a slash")
                         .withHint("Use scheme:///path or scheme://bucket/path.");

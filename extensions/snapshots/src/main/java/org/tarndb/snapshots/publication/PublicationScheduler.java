@@ -36,7 +36,7 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 public final class PublicationScheduler implements PublicationService {
     private final String database;
     private final Env env;
-    private final Supplier<DatabaseVersion> confirmed;
+    private final Source source;
     private final PublicationBackend backend;
     private final Publisher publisher;
 
@@ -63,7 +63,7 @@ public final class PublicationScheduler implements PublicationService {
     public PublicationScheduler(Source source, PublicationBackend backend) {
         this.database = source.name();
         this.env = source.env();
-        this.confirmed = source.confirmed();
+        this.source = source;
         this.backend = backend;
         this.publisher = new Publisher(source, backend);
     }
@@ -119,7 +119,7 @@ public final class PublicationScheduler implements PublicationService {
             droppedIds.remove(publication.id());
             PublicationWorker worker = workers.get(publication.id());
             if (worker == null) {
-                worker = new PublicationWorker(env, confirmed, backend, publisher, publication, tables);
+                worker = new PublicationWorker(source, backend, publisher, publication, tables);
                 workers.put(publication.id(), worker);
                 worker.start(database, this::onWorkerExit);
             } else {

@@ -1,5 +1,7 @@
 package org.tarndb.snapshots.publication;
 
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.snapshot.PublicationService;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +43,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 final class PublicationWorker {
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
-    private final Env env;
+    private final Env env; private final ExternalAccess access;
     private final Supplier<DatabaseVersion> confirmed;
     private final PublicationBackend backend;
     private final Publisher publisher;
@@ -80,14 +82,12 @@ final class PublicationWorker {
     private long nextCollectionNanos;
 
     PublicationWorker(
-            Env env,
-            Supplier<DatabaseVersion> confirmed,
+            PublicationService.Source source,
             PublicationBackend backend,
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
-        this.env = env;
-        this.confirmed = confirmed;
+        this.env = source.env(); this.access = source.access(); this.confirmed = source.confirmed();
         this.backend = backend;
         this.publisher = publisher;
         this.definition = definition;
@@ -190,8 +190,8 @@ final class PublicationWorker {
             backend.unregister(call(task), SnapshotLocation.of(task.definition()), task.tables());
             return true;
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.FEATURE_NOT_SUPPORTED) {
-                return true; // the table format's module is missing, so a retry cannot succeed
+            if (e.code() == ErrorCode.FEATURE_NOT_SUPPORTED || e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) {
+                return true; // a retry cannot succeed until the database is reopened with the module or the permission
             }
             tracker.recordFailure(e);
         } catch (RuntimeException e) {
@@ -205,7 +205,7 @@ final class PublicationWorker {
     }
 
     private SnapshotCall call(Task task) {
-        return new SnapshotCall(env, tracker::recordWarning, task.cancellation());
+        return new SnapshotCall(env, access, tracker::recordWarning, task.cancellation());
     }
 
     /** Waits until the next run is due. Returns false if the publication was altered, dropped or stopped first. */

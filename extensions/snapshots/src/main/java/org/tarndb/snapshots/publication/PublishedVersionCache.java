@@ -105,7 +105,7 @@ public final class PublishedVersionCache implements Evictable {
             file.write(List.copyOf(entries.values()));
         } catch (TarnException e) {
             LOGGER.log(
-                    Logger.Level.WARNING,
+                    Logger.Level.DEBUG,
                     "could not save publication state; the first run after a restart will compare all published files",
                     e);
         }

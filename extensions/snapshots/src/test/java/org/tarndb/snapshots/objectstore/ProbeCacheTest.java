@@ -25,7 +25,7 @@ class ProbeCacheTest {
 
     private boolean isProbed(String name) throws IOException {
         Path root = directory.resolve(name);
-        stores.check(new LocalObjectStore(env, root), Map.of());
+        stores.check(new LocalObjectStore(env, root), "", Map.of());
         return Files.deleteIfExists(root);
     }
 

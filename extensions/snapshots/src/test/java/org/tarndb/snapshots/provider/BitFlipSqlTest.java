@@ -33,7 +33,7 @@ class BitFlipSqlTest {
 
     @BeforeEach
     void publish() throws SQLException {
-        connection = DriverManager.getConnection("jdbc:tarn:mem:");
+        connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=*");
         sql = connection.createStatement();
         sql.execute("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20), price DECIMAL(10, 2))");
         for (int id = 0; id < 60; id++) {

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.provider;
 
+import org.tarndb.snapshots.testkit.SqlClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,9 +23,9 @@ class CommitAuthoritySqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        client = new PublishingClient();
+        client = new PublishingClient(SqlClient.directoryStore(directory.resolve("m")));
         location = "'" + directory.resolve("t") + "'";
-        external = location + " WITH (manifest_store = 'directory:" + directory.resolve("m") + "')";
+        external = location + " WITH (manifest_store = 'directory')";
     }
 
     @AfterEach

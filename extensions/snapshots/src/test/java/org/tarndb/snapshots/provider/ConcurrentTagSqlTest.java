@@ -42,8 +42,8 @@ class ConcurrentTagSqlTest {
     @BeforeEach
     void open() throws SQLException {
         String url = "jdbc:tarn:mem:tags_beside_others";
-        sql = new SqlClient(url);
-        other = new SqlClient(url);
+        sql = new SqlClient(url, SqlClient.directoryStore(directory.resolve("rows")));
+        other = new SqlClient(url, SqlClient.directoryStore(directory.resolve("rows")));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)", "INSERT INTO t VALUES (1, 0)");
     }
 
@@ -137,7 +137,7 @@ class ConcurrentTagSqlTest {
         String path = directory.resolve("t" + locationCount++).toString();
         location = store.equals(OBJECT_STORE)
                 ? "'faulty-file://" + path + "'"
-                : "'faulty-file://" + path + "?manifest_store=test:directory:" + path + "-rows'";
+                : "'faulty-file://" + path + "?manifest_store=faulty'";
         FaultyStores.use(new ScriptedFaults());
         change();
         change();

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.provider;
 
+import org.tarndb.snapshots.testkit.SqlClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +28,7 @@ class CopiedTableSqlTest {
 
     @BeforeEach
     void publish() throws SQLException {
-        client = new PublishingClient();
+        client = new PublishingClient(SqlClient.directoryStore(directory.resolve("m")));
         client.publish("'" + directory.resolve("pub/t") + "'");
         client.publish("'" + directory.resolve("pub/t") + "'");
     }
@@ -76,8 +77,7 @@ class CopiedTableSqlTest {
                 "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS",
                 "SHOW SNAPSHOTS FROM " + location,
                 "SELECT * FROM snapshot(" + location + ")",
-                "PUBLISH TABLE t TO " + location + " WITH (manifest_store = 'directory:" + directory.resolve("m")
-                        + "')")) {
+                "PUBLISH TABLE t TO " + location + " WITH (manifest_store = 'directory')")) {
             String message = client.fails("55000", statement);
             assertTrue(message.contains(original.toString()) && message.contains(copy.toString()), message);
         }

@@ -50,7 +50,7 @@ class CorruptedObjectsSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", SqlClient.directoryStore(directory.resolve("rows")));
     }
 
     @AfterEach
@@ -59,7 +59,7 @@ class CorruptedObjectsSqlTest {
     }
 
     private void publish(String store) throws IOException, SQLException {
-        manifestStore = store.equals("directory") ? "directory:" + directory.resolve("rows") : store;
+        manifestStore = store;
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20), price DECIMAL(10, 2))");
         List<String> rows = new ArrayList<>();
         for (int id = 0; id < 40; id++) {

@@ -1,5 +1,7 @@
 package org.tarndb.snapshots.provider;
 
+import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -59,14 +61,14 @@ class DefaultSnapshotProviderTest {
 
     private final Env env = Env.system();
     private final List<String> warnings = new ArrayList<>();
-    private final SnapshotCall call = new SnapshotCall(env, warnings::add, Cancellation.never());
+    private ExternalAccess access; private SnapshotCall call;
     private final PublishedVersionCache published = PublishedVersionCache.inMemory();
     private final DefaultSnapshotProvider snapshots = new DefaultSnapshotProvider();
     private final SampleDatabase database = new SampleDatabase();
     private String manifestStore = ManifestStores.NONE;
 
     @BeforeEach
-    void define() {
+    void define() { access = ExternalAccess.allowing("*").withStores(SqlClient.directoryStore(directory.resolve("rows"))); call = new SnapshotCall(env, access, warnings::add, Cancellation.never());
         database.define(table(1, "t"));
         database.define(table(2, "u"));
         for (long id = 0; id < 100; id++) {
@@ -129,7 +131,7 @@ class DefaultSnapshotProviderTest {
     }
 
     private void useStore(String kind) {
-        manifestStore = kind.equals("directory") ? "directory:" + directory.resolve("rows") : kind;
+        manifestStore = kind;
     }
 
     @Test
@@ -306,7 +308,7 @@ class DefaultSnapshotProviderTest {
     void cancellationStopsScan() {
         publish(at("t"), 1);
         Cancellation cancellation = new Cancellation();
-        try (SnapshotTable table = snapshots.open(new SnapshotCall(env, warnings::add, cancellation), at("t"), LATEST);
+        try (SnapshotTable table = snapshots.open(new SnapshotCall(env, access, warnings::add, cancellation), at("t"), LATEST);
                 SnapshotScan scan = table.scan(List.of(0), List.of())) {
             assertTrue(scan.next());
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
@@ -324,7 +326,7 @@ class DefaultSnapshotProviderTest {
         List<SnapshotInfo> before = snapshots.list(call, at("t"));
         Cancellation canceled = new Cancellation();
         canceled.cancel(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceled by test"));
-        SnapshotCall canceledCall = new SnapshotCall(env, warnings::add, canceled);
+        SnapshotCall canceledCall = new SnapshotCall(env, access, warnings::add, canceled);
         List<Runnable> calls = List.of(
                 () -> snapshots.list(canceledCall, at("t")),
                 () -> snapshots.open(canceledCall, at("t"), LATEST),
@@ -414,7 +416,7 @@ class DefaultSnapshotProviderTest {
         };
         Env future = new Env(env.files(), clock, env.waits(), env.threads(), env.entropy());
         return snapshots.expire(
-                new SnapshotCall(future, warnings::add, Cancellation.never()),
+                new SnapshotCall(future, access, warnings::add, Cancellation.never()),
                 at("t"),
                 policy,
                 SnapshotProvider.ORPHAN_AGE);
@@ -496,8 +498,7 @@ class DefaultSnapshotProviderTest {
                 ErrorCode.INVALID_PARAMETER_VALUE,
                 code(() -> publish(
                         new SnapshotLocation(directory.resolve("t").toString(), Map.of("no_such_option", "1")), 1)));
-        manifestStore = "unknown store";
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> publish(at("t"), 1)));
+        manifestStore = "unknown store"; assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, code(() -> publish(at("t"), 1)));
     }
 
     @Test
@@ -510,10 +511,10 @@ class DefaultSnapshotProviderTest {
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.list(call, lance)));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.tag(call, lance, "x", LATEST)));
         List<TableDef> tables = List.of(database.table(1));
-        assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.check(tables, lance)));
+        assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.check(access, tables, lance)));
         assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, code(() -> snapshots.checkExpirable(lance)));
         SnapshotLocation sorted = new SnapshotLocation(path, Map.of("format", "lance", "sort_by", "name"));
-        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> snapshots.check(tables, sorted)));
+        assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> snapshots.check(access, tables, sorted)));
         assertEquals(ErrorCode.INVALID_PARAMETER_VALUE, code(() -> publish(sorted, 1)));
         assertFalse(Files.exists(directory.resolve("t")), "nothing is written");
         assertEquals(

@@ -55,7 +55,7 @@ class ExpiryCrashTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient(DATABASE);
+        sql = new SqlClient(DATABASE, SqlClient.directoryStore(directory.resolve("place/rows")));
     }
 
     @AfterEach
@@ -66,7 +66,7 @@ class ExpiryCrashTest {
     }
 
     private void publishAll(String store) throws SQLException {
-        manifestStore = store.equals("directory") ? "directory:" + directory.resolve("place/rows") : store;
+        manifestStore = store;
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)");
         for (int id = 0; id < 20; id++) {
             sql.run("INSERT INTO t VALUES (" + id + ", 0)");
@@ -82,7 +82,7 @@ class ExpiryCrashTest {
 
     private String location(String scheme) {
         return "'" + scheme + "://" + directory.resolve("place/t") + "' WITH (manifest_store = '"
-                + (scheme.equals("file") || manifestStore.equals("object_store") ? "" : "test:") + manifestStore
+                + (scheme.equals("file") || manifestStore.equals("object_store") ? manifestStore : "faulty")
                 + "')";
     }
 
@@ -109,7 +109,7 @@ class ExpiryCrashTest {
 
     private void expire(ScriptedFaults faults) throws SQLException {
         FaultyStores.use(faults);
-        try (SqlClient other = new SqlClient(DATABASE)) {
+        try (SqlClient other = new SqlClient(DATABASE, SqlClient.directoryStore(directory.resolve("place/rows")))) {
             other.run("EXPIRE SNAPSHOTS FROM " + location("faulty-file").replace(" WITH", " RETAIN 1 VERSIONS WITH"));
         }
     }

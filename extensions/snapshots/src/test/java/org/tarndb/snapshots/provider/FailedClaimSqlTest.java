@@ -40,7 +40,7 @@ class FailedClaimSqlTest {
     @BeforeEach
     void open() throws SQLException {
         FaultyStores.use(new ScriptedFaults());
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", SqlClient.directoryStore(directory.resolve("rows")));
         for (String table : TABLES) {
             sql.run(
                     "CREATE TABLE " + table + " (id INT PRIMARY KEY, x INT)",
@@ -63,7 +63,7 @@ class FailedClaimSqlTest {
     }
 
     private String publishSql(String manifestStore) {
-        String store = manifestStore.equals("directory") ? "test:directory:" + root().resolve("rows") : manifestStore;
+        String store = manifestStore.equals("directory") ? "faulty" : manifestStore;
         return "PUBLISH TABLE t, u, v TO 'faulty-file://" + root() + "' WITH (manifest_store = '" + store + "')";
     }
 
@@ -76,7 +76,7 @@ class FailedClaimSqlTest {
     private Set<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(root())) {
             return all.filter(Files::isRegularFile)
-                    .filter(file -> !file.startsWith(root().resolve("rows")))
+                    
                     .map(Path::toString)
                     .collect(Collectors.toCollection(TreeSet::new));
         }
@@ -138,7 +138,7 @@ class FailedClaimSqlTest {
         sql.run(publishSql("directory"));
         change();
         Set<String> before = files();
-        Path lock = root().resolve("rows/lock");
+        Path lock = directory.resolve("rows/lock");
         Files.delete(lock);
         Files.createDirectories(lock.resolve("x"));
         sql.fails("58030", publishSql("directory"));

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.provider;
 
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +27,7 @@ class LocationValidationSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        client = new PublishingClient();
+        client = new PublishingClient(Map.of("manifest_store.directory", "directory:" + directory.resolve("rows"), "manifest_store.unreachable", "jdbc:postgresql://localhost:1/nobody", "manifest_store.h2", "jdbc:h2:mem:too_long"));
     }
 
     @AfterEach
@@ -76,13 +77,13 @@ class LocationValidationSqlTest {
     void createPublicationValidatesOptions() throws Exception {
         String to = "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("t") + "' WITH (";
         for (String store : List.of("etcd:x", "nothing", "directory:", "jdbc:tarn:mem:", "jdbc:h2:mem:")) {
-            client.fails("22023", to + "manifest_store = '" + store + "')");
+            try (PublishingClient other = new PublishingClient(Map.of("manifest_store.m", store))) { other.fails("22023", to + "manifest_store = 'm')"); }
         }
         client.fails("0A000", to + "format = 'lance')");
         client.fails("0A000", to + "format = 'csv')");
         client.fails("22023", "CREATE PUBLICATION p FOR TABLE t TO 's3:x'");
         assertFalse(Files.exists(directory.resolve("t")), "nothing is written");
-        client.run(to + "manifest_store = 'jdbc:postgresql://localhost:1/nobody')");
+        client.run(to + "manifest_store = 'unreachable')");
         client.await(
                 "the first run to fail",
                 () -> client.query("SELECT state FROM information_schema.tarn_publications")
@@ -90,7 +91,7 @@ class LocationValidationSqlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nonsense", "object_store", "endpoint", "partition", "partition_by_x"})
+    @ValueSource(strings = {"nonsense", "region", "endpoint", "partition", "partition_by_x"})
     void unknownOptionErrorListsValidOptions(String option) {
         String to = " TABLE t TO '" + directory.resolve("t") + "' WITH (" + option + " = 'x')";
         for (String statement : List.of("CREATE PUBLICATION p FOR" + to, "PUBLISH" + to)) {
@@ -106,7 +107,7 @@ class LocationValidationSqlTest {
     void rejectsOverlongLocationBeforeWriting() throws IOException {
         String location = directory + ("/" + "x".repeat(200)).repeat(6);
         String message = client.fails(
-                "54000", "PUBLISH TABLE t TO '" + location + "' WITH (manifest_store = 'jdbc:h2:mem:too_long')");
+                "54000", "PUBLISH TABLE t TO '" + location + "' WITH (manifest_store = 'h2')");
         assertTrue(message.contains("1000"), message);
         try (Stream<Path> files = Files.walk(directory)) {
             assertEquals(List.of(), files.filter(Files::isRegularFile).toList());
@@ -114,10 +115,10 @@ class LocationValidationSqlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"object_store", "directory:rows"})
+    @ValueSource(strings = {"object_store", "directory"})
     void reportsDirectoryAtManifestPath(String store) throws IOException, SQLException {
-        String rows = store.replace("rows", directory.resolve("rows").toString());
-        String to = "'" + directory.resolve("t") + "' WITH (manifest_store = '" + rows + "')";
+        
+        String to = "'" + directory.resolve("t") + "' WITH (manifest_store = '" + store + "')";
         Path version = directory.resolve("t/metadata/v2.metadata.json");
         client.publish(to);
         Files.createDirectories(version);

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.provider;
 
+import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,7 +24,7 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /** Tests partitioning and sort orders through SQL. */
 class PublishedLayoutsSqlTest {
-    private static final SnapshotCall CALL = new SnapshotCall(Env.system(), warning -> {}, Cancellation.never());
+    private static final SnapshotCall CALL = new SnapshotCall(Env.system(), ExternalAccess.allowing("*"), warning -> {}, Cancellation.never());
 
     @TempDir
     Path directory;
@@ -52,7 +53,7 @@ class PublishedLayoutsSqlTest {
     private List<String> partitions(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
         try (TableHandle handle =
-                TableHandle.openForRead(CALL, TableLocation.ofTable(location), new StoreCache(CALL.env()))) {
+                TableHandle.openForRead(CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
             Table table = new BaseTable(handle.operations(), name);
             List<String> partitions = new ArrayList<>();
             table.newScan()
@@ -67,7 +68,7 @@ class PublishedLayoutsSqlTest {
     private List<String> partitionedFiles(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
         try (TableHandle handle =
-                TableHandle.openForRead(CALL, TableLocation.ofTable(location), new StoreCache(CALL.env()))) {
+                TableHandle.openForRead(CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
             List<String> files = new ArrayList<>();
             new BaseTable(handle.operations(), name).newScan().planFiles().forEach(task -> {
                 files.add(task.file().location());

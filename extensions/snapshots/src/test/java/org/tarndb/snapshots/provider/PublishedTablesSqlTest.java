@@ -29,7 +29,7 @@ class PublishedTablesSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", SqlClient.directoryStore(directory.resolve("rows")));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20), price DECIMAL(10, 2), at TIMESTAMP)");
         sql.run("INSERT INTO t VALUES (1, 'one', 1.50, TIMESTAMP '2026-01-02 03:04:05.678901'), (2, NULL, NULL, NULL),"
                 + " (3, 'three', -3.00, TIMESTAMP '1969-12-31 23:59:59.999999')");
@@ -229,8 +229,7 @@ class PublishedTablesSqlTest {
         sql.run("INSERT INTO u VALUES (7)");
         assertEquals(
                 2,
-                sql.query("PUBLISH TABLE t, u TO " + at("both") + " WITH (manifest_store = 'directory:"
-                                + directory.resolve("rows") + "')")
+                sql.query("PUBLISH TABLE t, u TO " + at("both") + " WITH (manifest_store = 'directory')")
                         .size());
         assertEquals(List.of("7"), sql.query("SELECT x FROM snapshot(" + at("both/u") + ")"));
         assertEquals(List.of("3"), sql.query("SELECT COUNT(*) FROM snapshot(" + at("both/t") + ")"));

@@ -31,7 +31,7 @@ class UnwritableStoreSqlTest {
     @BeforeEach
     void open() throws SQLException {
         FaultyStores.use(new ScriptedFaults());
-        sql = new SqlClient();
+        sql = new SqlClient("jdbc:tarn:mem:", SqlClient.directoryStore(directory.resolve("rows")));
     }
 
     @AfterEach
@@ -41,8 +41,8 @@ class UnwritableStoreSqlTest {
     }
 
     private String location(String manifestStore) {
-        String store = manifestStore.equals("directory") ? "directory:" + directory.resolve("rows") : manifestStore;
-        return "'faulty-file://" + directory.resolve("t") + "' %s WITH (manifest_store = '" + store + "')";
+        
+        return "'faulty-file://" + directory.resolve("t") + "' %s WITH (manifest_store = '" + manifestStore + "')";
     }
 
     private static ScriptedFaults rejecting(RejectedWrites rejected) {

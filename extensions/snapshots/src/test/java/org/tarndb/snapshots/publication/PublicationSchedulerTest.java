@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.publication;
 
+import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -65,8 +66,7 @@ class PublicationSchedulerTest {
     private final PublicationScheduler publications = new PublicationScheduler(
             new Source(
                     "test",
-                    new UUID(0, 0),
-                    env,
+                    new UUID(0, 0), env, ExternalAccess.NONE,
                     null,
                     Path.of("tmp"),
                     0,
@@ -535,7 +535,7 @@ class PublicationSchedulerTest {
         publications.publish(
                 catalog -> List.of(TABLE),
                 new SnapshotLocation("file:///t", Map.of()),
-                new SnapshotCall(env, warning -> {}, Cancellation.never()));
+                new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, Cancellation.never()));
     }
 
     private List<PublishPhase> phases() {

@@ -32,7 +32,7 @@ class PublicationSqlTest {
     @BeforeEach
     void open() throws SQLException {
         uri = "faulty-file://" + directory.resolve("t");
-        sql = new SqlClient("jdbc:tarn:mem:publication_sql");
+        sql = new SqlClient("jdbc:tarn:mem:publication_sql", SqlClient.directoryStore(directory.resolve("rows")));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1), (2)");
     }
 
@@ -45,7 +45,7 @@ class PublicationSqlTest {
 
     private void createPublication(String clauses) throws SQLException {
         sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + clauses
-                + " WITH (manifest_store = 'test:directory:" + directory.resolve("rows") + "')");
+                + " WITH (manifest_store = 'faulty')");
     }
 
     private void awaitStatus(String columns, String... rows) throws Exception {

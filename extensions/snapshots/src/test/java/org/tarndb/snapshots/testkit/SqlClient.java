@@ -1,5 +1,8 @@
 package org.tarndb.snapshots.testkit;
 
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public class SqlClient implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final String url;
+    private final String url; private final Properties properties = new Properties();
     private final Connection connection;
     private final Statement statement;
 
@@ -29,13 +32,23 @@ public class SqlClient implements AutoCloseable {
         this("jdbc:tarn:mem:");
     }
 
-    public SqlClient(String url) throws SQLException {
-        this.url = url;
-        connection = DriverManager.getConnection(url);
+    /** Connects with access to all locations. */
+ public SqlClient(String url) throws SQLException { this(url, Map.of()); }
+
+ /** Connects with additional properties, which may override {@code allowed_locations}. */
+ public SqlClient(String url, Map<String, String> extraProperties) throws SQLException { this.url = url;
+ properties.setProperty("allowed_locations", "*"); properties.putAll(extraProperties);
+ connection = newConnection();
         statement = connection.createStatement();
     }
 
-    public final String url() {
+    /** Returns properties that define the manifest store "directory", and "faulty" for it with {@link FaultyStores}. */
+ public static Map<String, String> directoryStore(Path path) { return Map.of("manifest_store.directory", "directory:" + path, "manifest_store.faulty", "test:directory:" + path); }
+
+ /** Opens another connection with the same URL and properties. */
+ public final Connection newConnection() throws SQLException { return DriverManager.getConnection(url, properties); }
+
+ public final String url() {
         return url;
     }
 

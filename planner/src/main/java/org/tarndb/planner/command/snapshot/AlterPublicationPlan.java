@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.txn.access.ExternalAccess;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -98,20 +100,25 @@ record AlterPublicationPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        Parameters parameters = session.context().parameters();
+        
         session.write(scope -> scope.schema()
                 .alterPublication(
                         name,
                         publication ->
-                                apply(publication, parameters, scope.view().catalog())));
+                                apply(publication, session.context(), scope.view().catalog())));
         return null;
     }
 
-    private PublicationDef apply(PublicationDef publication, Parameters parameters, Catalog catalog) {
+    private PublicationDef apply(PublicationDef publication, StatementContext context, Catalog catalog) {
+ List<TableDef> tables = publication.tableIds().stream().map(catalog::table).filter(Objects::nonNull).toList();
+ ExternalAccess access = context.externalAccess();
+ if (action != AlterPublication.Action.PAUSE) {
+ // The other actions make the publication write or delete files.
+ Snapshots.provider().authorize(access, tables, SnapshotLocation.of(publication)); }
         return switch (action) {
             case PAUSE -> publication.withPaused(true);
             case RESUME -> publication.withPaused(false);
-            case SET -> LayoutChange.apply(layout, applySettings(publication, parameters), catalog);
+            case SET -> LayoutChange.apply(layout, applySettings(publication, context.parameters()), tables, access);
         };
     }
 
@@ -161,7 +168,7 @@ record AlterPublicationPlan(
         }
 
         /** Applies the changes and has the snapshot provider validate the resulting layout. */
-        static PublicationDef apply(List<LayoutChange> changes, PublicationDef publication, Catalog catalog) {
+        static PublicationDef apply(List<LayoutChange> changes, PublicationDef publication, List<TableDef> tables, ExternalAccess access) {
             if (changes.isEmpty()) {
                 return publication;
             }
@@ -174,11 +181,7 @@ record AlterPublicationPlan(
                 }
             }
             PublicationDef changed = publication.withOptions(options);
-            List<TableDef> tables = changed.tableIds().stream()
-                    .map(catalog::table)
-                    .filter(Objects::nonNull)
-                    .toList();
-            Snapshots.provider().check(tables, SnapshotLocation.of(changed));
+            Snapshots.provider().check(access, tables, SnapshotLocation.of(changed));
             return changed;
         }
     }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -205,7 +206,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
 
     /** Creates the context for a call to the snapshot provider. */
     public SnapshotCall snapshotCall() {
-        return new SnapshotCall(env, warnings, cancellation);
+        return new SnapshotCall(env, externalAccess, warnings, cancellation);
     }
 
     @Override
@@ -220,8 +221,10 @@ public final class StatementContext implements EvaluationContext, VersionResolve
 
     /** Returns whether the execution has open table snapshots that {@link #close} must release. */
     public boolean holdsSnapshots() {
-        return snapshots != null;
-    }
+        return snapshots != null; }
+
+ /** Returns the table snapshots that this execution has opened so far. */
+ public List<SnapshotSource> snapshotSources() { return snapshots == null ? List.of() : List.copyOf(snapshots.tables.keySet()); }
 
     /** Closes the table snapshots opened by this execution. Idempotent. */
     public void close() {
