@@ -139,6 +139,17 @@ class BuildStatementOutcomesTest {
     }
 
     @Test
+    void readOnlySessionCannotCancelBuildByDroppingIt() throws SQLException {
+        sql.execute("CREATE TABLE slow AS SELECT a FROM (VALUES (1), (2), (3), (4), (5), (6), (7), (8)) v (a)");
+        sql.execute("CREATE INDEX x ON slow (a) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        sql.execute("ALTER TABLE slow ADD CONSTRAINT y UNIQUE (a) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        try (Connection reader = DriverManager.getConnection(url + ";read_only=true")) {
+            Sql.assertState("25006", () -> Sql.run(reader, "DROP INDEX x"));
+            Sql.assertState("25006", () -> Sql.run(reader, "ALTER TABLE slow DROP CONSTRAINT y"));
+        }
+    }
+
+    @Test
     void readOnlySessionCannotControlBuilds() throws SQLException {
         sql.execute("CREATE INDEX y ON t (b)");
         try (Connection other = DriverManager.getConnection(url);
@@ -149,7 +160,8 @@ class BuildStatementOutcomesTest {
                 "ALTER TABLE t ADD CONSTRAINT x UNIQUE (b) ONLINE",
                 "REINDEX INDEX y ONLINE",
                 "REINDEX TABLE t ONLINE",
-                "ALTER INDEX y CANCEL BUILD", "ALTER INDEX y SET (max_rows_per_second = 1)"
+                "ALTER INDEX y CANCEL BUILD",
+                "ALTER INDEX y SET (max_rows_per_second = 1)"
             }) {
                 assertEquals(
                         "25006",

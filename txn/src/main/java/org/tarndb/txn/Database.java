@@ -215,7 +215,8 @@ public final class Database implements AutoCloseable {
                 runtime.memory.transactionBytes(),
                 runtime.memory.limitBytes(),
                 runtime.journal == null ? 0 : runtime.journal.sizeBytes(),
-                journalStatistics());
+                journalStatistics(),
+                runtime.checkpointer == null ? null : runtime.checkpointer.lastError());
     }
 
     /** Returns the memory account of the transactions and the version history. */

@@ -85,7 +85,9 @@ final class DatabaseRuntime {
         RunningBuilds running = new RunningBuilds();
         this.publications = Snapshots.attach(new PublicationService.Source(
                 name,
-                files == null ? env.entropy().nextUuid() : files.databaseId(), env, externalAccess,
+                files == null ? env.entropy().nextUuid() : files.databaseId(),
+                env,
+                externalAccess,
                 files == null ? null : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
                 files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
                 version.csn(),
@@ -124,11 +126,18 @@ final class DatabaseRuntime {
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
         TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
-        startPublications(); }
+        startPublications();
+    }
 
- /** Holds the commit latch, because a resumed build may be reporting a newer version at the same time. */
- private void startPublications() { pipeline.holdLatch();
- try { publications.onConfirmed(confirmedVersion()); } finally { pipeline.releaseLatch(); } }
+    /** Holds the commit latch, because a resumed build may be reporting a newer version at the same time. */
+    private void startPublications() {
+        pipeline.holdLatch();
+        try {
+            publications.onConfirmed(confirmedVersion());
+        } finally {
+            pipeline.releaseLatch();
+        }
+    }
 
     /** Starts an empty database without files. */
     static DatabaseRuntime startInMemory(
@@ -149,8 +158,7 @@ final class DatabaseRuntime {
                 env.files(), recovered.state().outcomes().lastEpoch());
         Journal journal = FileJournal.open(
                 env,
-                files.journalDirectory(),
-                files.databaseId(),
+                files.journalFiles(),
                 JournalOptions.of(options.sync(), options.checkpointJournalBytes()),
                 recovered.journalEnd());
         return new DatabaseRuntime(files.directory().toString(), env, options, buildOptions, journal, stored, epoch);

@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalStatistics;
 import org.tarndb.txn.history.HistoryStatus;
 
@@ -15,6 +16,7 @@ import org.tarndb.txn.history.HistoryStatus;
  * @param transactionBytes the estimated heap size of write sets and locks
  * @param memoryLimitBytes the limit for transactions and history together
  * @param journalBytes the size of the journal files
+ * @param checkpointError the error of the most recent checkpoint, or null if it succeeded
  */
 public record DatabaseStatus(
         String name,
@@ -26,4 +28,5 @@ public record DatabaseStatus(
         long transactionBytes,
         long memoryLimitBytes,
         long journalBytes,
-        JournalStatistics journal) {}
+        JournalStatistics journal,
+        @Nullable TarnException checkpointError) {}

@@ -110,12 +110,13 @@ class DirectoryCheckTest {
                 }
             }
         }
-        // The lock file is informational, and the open counter has a redundant slot and padding. A damaged final
-        // journal frame looks like a torn write.
+        // The lock file is informational, and the open counter has a redundant slot and padding. A damaged close marker
+        // or watermark looks like a torn write.
         assertTrue(
                 unreported.stream()
                         .allMatch(location -> location.contains("tarn.lock")
                                 || location.contains("tarn.opens")
+                                || location.contains("tarn.watermark")
                                 || location.contains(".journal")),
                 unreported::toString);
     }
@@ -131,19 +132,16 @@ class DirectoryCheckTest {
     @Test
     void reportsTruncatedAndDeletedFiles() {
         SimulatedFileSystem files = closedDatabase();
-        List<Path> journal = files.list(TestDatabase.DIRECTORY.resolve("journal"));
-        Path lastSegment = journal.get(journal.size() - 1);
+
         for (Path path : files.allFiles()) {
             String name = String.valueOf(path.getFileName());
-            boolean needed = !name.equals("tarn.lock") && !name.equals("tarn.opens");
+            boolean needed = !name.equals("tarn.lock") && !name.equals("tarn.opens") && !name.equals("tarn.watermark");
             byte[] good = files.contents(path);
             for (int length : new int[] {0, 1, good.length / 2}) {
                 SimulatedFileSystem damaged = files.kill();
                 damaged.setContents(path, Arrays.copyOf(good, length));
-                // Truncation of the last segment is detectable only within its header. The open counter needs just one
-                // intact slot.
-                boolean reported =
-                        name.equals("tarn.opens") ? length < 512 : needed && !(path.equals(lastSegment) && length > 88);
+                // The open counter needs just one intact slot.
+                boolean reported = name.equals("tarn.opens") ? length < 512 : needed;
                 assertEquals(!reported, check(damaged).isSound(), path + " cut to " + length);
             }
             SimulatedFileSystem damaged = files.kill();
@@ -151,13 +149,13 @@ class DirectoryCheckTest {
             if (name.equals("tarn.identity")) {
                 TarnException e = assertOpenFails(damaged);
                 assertTrue(e.toString().contains(name), e::toString);
-            } else if (needed && !path.equals(lastSegment)) {
+            } else if (needed) {
                 assertFalse(check(damaged).isSound(), path + " deleted");
             }
         }
     }
 
-    /** A lost journal tail is undetectable, so a clean shutdown must checkpoint even the smallest change. */
+    /** A clean shutdown checkpoints even the smallest change, so the journal's tail is no longer needed. */
     @Test
     void cleanShutdownSurvivesJournalTruncation() {
         SimulatedFileSystem files = new SimulatedFileSystem();

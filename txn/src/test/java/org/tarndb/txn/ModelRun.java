@@ -317,12 +317,15 @@ final class ModelRun {
         restart(files.crash(random.nextLong()), possible);
     }
 
-    /** Fails the journal's next write or force, then crashes or closes the database and reopens it. */
+    /** Fails the journal's next write or force. If the database stops writing, crashes or closes it and reopens it. */
     private void failDisk() {
         Operation operation = random.nextBoolean() ? Operation.WRITE : Operation.FORCE;
         Fault fault = random.nextBoolean() ? Fault.DISK_FULL : Fault.IO_ERROR;
         log(fault + " at the journal's next " + operation);
-        files.fail(operation, "**/journal/*", 0, random.nextBoolean() ? 1 : SimulatedFileSystem.ALWAYS, fault);
+        // The model cannot follow the timed retries of a shortage that persists. ResourceShortageTest covers them.
+        boolean once = random.nextBoolean() || fault == Fault.DISK_FULL;
+        files.fail(operation, "**/journal/*", 0, once ? 1 : SimulatedFileSystem.ALWAYS, fault);
+        long tipCsn = db.database.pipeline().tip().csn();
         db.scheduler.background("tarn journal").proceed();
         journalFailed = db.database.writeError() != null;
         if (journalFailed) {
@@ -347,6 +350,12 @@ final class ModelRun {
                         unknown ? unknownAfterKill : List.of(model.confirmed()),
                         unknown ? unknownAfterCrash : model.possibleAfterCrash(quorum));
             }
+        } else {
+            if (db.database.pipeline().tip().csn() < tipCsn) {
+                confirm();
+                cascade(db.database.pipeline().tip().csn() + 1);
+            }
+            db.scheduler.advance(Duration.ofMillis(50).toNanos()); // Ends the journal's retry delay.
         }
         files.clearFaults();
     }

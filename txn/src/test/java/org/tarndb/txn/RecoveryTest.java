@@ -344,7 +344,7 @@ class RecoveryTest {
     void journalFailureRollsBackCommitAndDisablesWrites(Operation operation) {
         TestDatabase db = open();
         db.load(1, 10);
-        files.fail(operation, "**/journal/*", 0, 1, Fault.DISK_FULL);
+        files.fail(operation, "**/journal/*", 0, 1, operation == Operation.FORCE ? Fault.DISK_FULL : Fault.IO_ERROR);
         Transaction t = db.begin();
         db.insert(t, 2, 20L);
         Transaction dependent = db.begin();
@@ -381,6 +381,7 @@ class RecoveryTest {
         Call<?> call = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
         db.scheduler.runUntilIdle();
         assertEquals(ErrorCode.DISK_FULL, call.failure(TarnException.class).code());
+        assertNotNull(db.database.status().checkpointError());
         db.load(3, 30);
         db = crashAndOpen(db, name -> false);
         assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L), db.rows());
@@ -515,9 +516,12 @@ class RecoveryTest {
     void truncatesTornTailWithWarning() {
         TestDatabase db = open();
         db.load(1, 10);
+        Path watermark = TestDatabase.DIRECTORY.resolve("tarn.watermark");
+        byte[] beforeTornWrite = files.contents(watermark);
         db.load(2, 20);
         db.close();
         files = files.kill();
+        files.setContents(watermark, beforeTornWrite);
         Path journal = lastJournal();
         byte[] bytes = files.contents(journal);
         int end = bytes.length;

@@ -1,9 +1,5 @@
 package org.tarndb.planner.system;
 
-import static org.tarndb.storage.type.SqlType.BIGINT;
-import static org.tarndb.storage.type.SqlType.INTEGER;
-import static org.tarndb.storage.type.SqlType.VARCHAR;
-
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -11,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
+import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -24,12 +20,16 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.history.HistoryStatus;
+import static org.tarndb.storage.type.SqlType.BIGINT;
+import static org.tarndb.storage.type.SqlType.INTEGER;
+import static org.tarndb.storage.type.SqlType.VARCHAR;
 
 /**
  * The views of {@code information_schema}: a subset of ISO/IEC 9075-11, plus Tarn's index and monitoring views. The
@@ -413,7 +413,8 @@ public final class InformationSchema {
                 bigint("memory_limit_bytes"),
                 bigint("journal_bytes"),
                 bigint("journal_records"),
-                bigint("journal_forces"));
+                bigint("journal_forces"),
+                text("checkpoint_error"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
                 rows.add(statusRow(database.status()));
@@ -423,6 +424,7 @@ public final class InformationSchema {
 
     private static @Nullable Object[] statusRow(DatabaseStatus status) {
         HistoryStatus history = status.history();
+        TarnException checkpointError = status.checkpointError();
         boolean empty = history.versions() == 0;
         return row(
                 status.name(),
@@ -439,6 +441,7 @@ public final class InformationSchema {
                 status.memoryLimitBytes(),
                 status.journalBytes(),
                 status.journal().records(),
-                status.journal().forces());
+                status.journal().forces(),
+                checkpointError == null ? null : checkpointError.primaryMessage());
     }
 }

@@ -13,6 +13,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.FileJournal;
+import org.tarndb.storage.journal.JournalFiles;
 
 /**
  * An exclusively locked database directory.
@@ -22,6 +23,7 @@ import org.tarndb.storage.journal.FileJournal;
  *   tarn.lock        locked while the database is open; names the owning process
  *   tarn.opens       number of times the database has been opened
  *   tarn.unfinished  marks a backup in progress
+ *   tarn.watermark   durable end of the journal
  *   journal/         journal segments
  *   checkpoint/      manifests and runs
  *   tmp/             temporary files, deleted at startup
@@ -29,6 +31,7 @@ import org.tarndb.storage.journal.FileJournal;
  */
 public final class DatabaseFiles implements AutoCloseable {
     private static final String LOCK_NAME = "tarn.lock";
+    private static final String WATERMARK_NAME = "tarn.watermark";
     private static final String JOURNAL_NAME = "journal";
     private static final String CHECKPOINT_NAME = "checkpoint";
     private static final String TEMPORARY_NAME = "tmp";
@@ -274,6 +277,10 @@ public final class DatabaseFiles implements AutoCloseable {
      */
     public void verifyOpenCounter(FileSystem fileSystem) {
         OpenCounter.verify(fileSystem, directory);
+    }
+
+    public JournalFiles journalFiles() {
+        return new JournalFiles(journalDirectory(), directory.resolve(WATERMARK_NAME), databaseId);
     }
 
     public Path journalDirectory() {

@@ -18,7 +18,7 @@ import java.util.Optional;
  *       again does not recover them.
  *   <li>Interrupts never fail a call or close a file, and the thread's interrupt status is preserved.
  *   <li>Failures throw {@link org.tarndb.storage.error.TarnException} with DISK_FULL if space or quota is exhausted,
- *       and IO_ERROR otherwise. The message names the operation and the file.
+ *       TOO_MANY_OPEN_FILES if descriptors are, and IO_ERROR otherwise. The message names the operation and the file.
  * </ul>
  *
  * <p>Implementations are thread-safe. They do not normalize paths, so callers should pass absolute paths.

@@ -11,15 +11,21 @@ import org.tarndb.storage.error.TarnException;
 final class IoErrors {
     private IoErrors() {}
 
-    /** Creates a DISK_FULL or IO_ERROR error. {@code action} completes the phrase "could not ...". */
+    /**
+     * Creates a DISK_FULL, TOO_MANY_OPEN_FILES or IO_ERROR error. {@code action} completes the phrase "could not ...".
+     */
     static TarnException of(String action, Path path, IOException cause) {
         String prefix = "could not " + action + " \"" + path + "\": ";
         if (isDiskFull(cause)) {
             return new TarnException(ErrorCode.DISK_FULL, prefix + "no space left on device", cause)
-                    .withHint("Free some disk space and retry. If the database has stopped, reopen it.");
+                    .withHint("Free some disk space and retry.");
         }
         // FileNotFoundException covers several failures and gives the real reason only in its message.
         String text = lowerCase(cause);
+        if (text.contains("too many open files") || text.contains("no file descriptors available")) {
+            return new TarnException(ErrorCode.TOO_MANY_OPEN_FILES, prefix + "too many open files", cause)
+                    .withHint("Close other files or raise the limit (ulimit -n), and retry.");
+        }
         if (text.contains("read-only file system")) {
             return new TarnException(ErrorCode.IO_ERROR, prefix + "read-only file system", cause)
                     .withDetail("Tarn needs write access to the directory even to read or check a database.")

@@ -141,6 +141,7 @@ public enum ErrorCode {
     UNDEFINED_FILE(1560, "58P01", false),
     BAD_COPY_FILE_FORMAT(1561, "22P04", false),
     BACKUP_TARGET_NOT_EMPTY(1510, "42710", false),
+    TOO_MANY_OPEN_FILES(1511, "53000", true),
     /** An application callback threw an exception, which is attached as the cause. */
     LISTENER_FAILED(1530, "38000", false),
 
@@ -186,6 +187,11 @@ public enum ErrorCode {
     /** Returns the five-character SQLSTATE. */
     public String sqlState() {
         return sqlState;
+    }
+
+    /** Returns whether a file operation failed only for lack of disk space or file descriptors. */
+    public boolean isFileResourceShortage() {
+        return this == DISK_FULL || this == TOO_MANY_OPEN_FILES;
     }
 
     /** Returns whether retrying the whole transaction unchanged can succeed. */

@@ -91,7 +91,9 @@ final class AppendQueue {
     /** Discards queued records without allocating. Returns the first discarded CSN, or {@code Long.MAX_VALUE}. */
     synchronized long discard() {
         long first = entries.isEmpty() ? Long.MAX_VALUE : entries.get(0).csn();
-        entries.clear();
+        while (!entries.isEmpty()) {
+            bytes -= entries.remove(entries.size() - 1).record().sizeBytes();
+        }
         return first;
     }
 

@@ -16,8 +16,9 @@ import org.tarndb.storage.format.FileErrors;
 /**
  * A {@link Journal} that is stored as a write-ahead log in local segment files.
  *
- * <p>A dedicated thread writes all queued records as a batch and forces them once (group commit). After a write or sync
- * fails, the journal truncates unacknowledged records and rejects all further records.
+ * <p>A dedicated thread writes all queued records as a batch and forces them once (group commit). After a failure, the
+ * journal truncates and rejects the unacknowledged records. It accepts further records only if the cause was a lack of
+ * disk space or file descriptors and no force has failed.
  */
 public final class FileJournal implements Journal {
     private final Env env;
@@ -38,13 +39,14 @@ public final class FileJournal implements Journal {
      * Opens a journal for writing after recovery has read it. Truncates a torn tail and makes all recovered records
      * durable, including those that a killed process never forced.
      *
-     * @param directory the existing journal directory
      * @param end the result of {@link JournalReader#end}
      */
-    public static FileJournal open(Env env, Path directory, UUID databaseId, JournalOptions options, JournalEnd end) {
-        SegmentSequence segments = SegmentSequence.open(env, directory, databaseId, options.segmentBytes(), end);
+    public static FileJournal open(Env env, JournalFiles location, JournalOptions options, JournalEnd end) {
+        SegmentSequence segments = SegmentSequence.open(env, location, options.segmentBytes(), end);
         return new FileJournal(
-                env, "tarn journal " + directory, new JournalWorker(env, options.policy(), segments, end.lastCsn()));
+                env,
+                "tarn journal " + location.directory(),
+                new JournalWorker(env, options.policy(), segments, end.lastCsn()));
     }
 
     @Override
@@ -58,6 +60,11 @@ public final class FileJournal implements Journal {
     @Override
     public void append(long csn, JournalRecord record, Durability durability) {
         queue.add(csn, record, durability);
+    }
+
+    @Override
+    public void discardQueued() {
+        queue.discard();
     }
 
     @Override

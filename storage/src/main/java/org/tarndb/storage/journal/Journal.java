@@ -28,7 +28,7 @@ public interface Journal extends AutoCloseable {
          *
          * @param fromCsn the first rejected CSN, or {@link Long#MAX_VALUE} if no record was pending
          * @param permanent true if future records will also be rejected, through further calls; false if appending can
-         *     resume at {@code fromCsn}
+         *     resume, in which case the listener must call {@link Journal#discardQueued} before it returns
          */
         void failed(long fromCsn, boolean permanent, TarnException cause);
     }
@@ -47,6 +47,12 @@ public interface Journal extends AutoCloseable {
      *     listener receives the outcomes of all earlier records
      */
     void append(long csn, JournalRecord record, Durability durability);
+
+    /**
+     * Discards the records that were appended while a temporary failure was being reported. The listener calls this
+     * method while it excludes appends, so the journal drops exactly the records that the listener rolls back.
+     */
+    default void discardQueued() {}
 
     /** Returns the size of the records whose outcome is pending, for use in backpressure. */
     long queuedBytes();

@@ -23,6 +23,7 @@ import org.tarndb.storage.journal.SegmentReader.Frame;
 public final class JournalReader implements AutoCloseable {
     private final FileSystem files;
     private final UUID databaseId;
+    private final Watermark watermark;
     private final long afterCsn;
 
     /** The unfinished segments. The first is the currently open segment. */
@@ -39,29 +40,30 @@ public final class JournalReader implements AutoCloseable {
     private JournalRecord record = JournalRecord.of(new byte[0]);
     private @Nullable JournalEnd end;
 
-    private JournalReader(FileSystem files, UUID databaseId, long afterCsn, List<SegmentName> needed) {
+    private JournalReader(FileSystem files, JournalFiles location, long afterCsn, List<SegmentName> needed) {
         this.files = files;
-        this.databaseId = databaseId;
+        this.databaseId = location.databaseId();
+        this.watermark = new Watermark(files, location.watermark(), databaseId);
         this.afterCsn = afterCsn;
         this.remaining = new ArrayDeque<>(needed);
         this.lastCsn = Long.MIN_VALUE;
     }
 
     /**
-     * Opens a journal for reading.
+     * Opens a journal for reading. Its directory may be empty only if there is no checkpoint.
      *
-     * @param directory the journal directory, which may be empty only if there is no checkpoint
      * @param afterCsn the checkpoint CSN, or 0 if there is none; only later records are returned
      */
-    public static JournalReader open(FileSystem files, Path directory, UUID databaseId, long afterCsn) {
+    public static JournalReader open(FileSystem files, JournalFiles location, long afterCsn) {
+        Path directory = location.directory();
         List<SegmentName> segments = SegmentName.list(files, directory);
         if (segments.isEmpty() && afterCsn > 0) {
             throw FileErrors.missing(
                     directory.resolve("*.journal"),
                     "A checkpoint exists at CSN " + afterCsn + ", but the journal has no segments.");
         }
-        int first = firstNeeded(files, segments, databaseId, afterCsn);
-        JournalReader reader = new JournalReader(files, databaseId, afterCsn, segments.subList(first, segments.size()));
+        int first = firstNeeded(files, segments, location.databaseId(), afterCsn);
+        JournalReader reader = new JournalReader(files, location, afterCsn, segments.subList(first, segments.size()));
         reader.openFirst();
         return reader;
     }
@@ -223,6 +225,7 @@ public final class JournalReader implements AutoCloseable {
     }
 
     private void finish(SegmentReader last) {
+        watermark.requireReached(finished.get(finished.size() - 1), Math.max(lastCsn, afterCsn));
         long tornBytes = last.size() - offset;
         Optional<TornTail> torn =
                 tornBytes > 0 ? Optional.of(new TornTail(last.name().path(), offset, tornBytes)) : Optional.empty();
@@ -244,11 +247,8 @@ public final class JournalReader implements AutoCloseable {
      *
      * <p>A crash can preserve any subset of the unforced bytes, so a valid frame after an invalid one proves nothing by
      * itself. However, each frame records how far the segment had been forced when it was written. If a later frame
-     * shows that the invalid region had been forced, then durable data has changed and the file is corrupted. Otherwise
-     * the region contains no acknowledged SYNC record and can be truncated.
-     *
-     * <p>After an unclean shutdown, corruption in the very last forced write is indistinguishable from a torn write.
-     * After a clean shutdown, this ambiguity affects only the close marker.
+     * shows that the invalid region had been forced, then durable data has changed and the file is corrupted. The
+     * {@link Watermark} covers the case that no later frame remains.
      */
     private static void requireTornTail(SegmentReader segment, long invalidOffset) {
         long offset = invalidOffset + JournalLayout.ALIGNMENT_BYTES;

@@ -1,7 +1,9 @@
 package org.tarndb.storage.journal;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -16,6 +18,9 @@ final class JournalWorker {
     private static final String OUTCOME_UNKNOWN_DETAIL =
             "Commits that were in progress may or may not be present when the database is reopened.";
 
+    /** Keeps automatic retries, such as those of an index build, from spinning while the disk is full. */
+    private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
     private final Env env;
     private final SyncPolicy policy;
     private final SegmentSequence segments;
@@ -26,8 +31,10 @@ final class JournalWorker {
     /** The deadline for forcing INTERVAL records, or {@code NO_DEADLINE} if none are pending. */
     private long forceDeadlineNanos = Waits.NO_DEADLINE;
 
-    /** The error that stopped writing, or null while the journal is healthy. */
+    /** The error that stopped writing for good, or null. */
     private @Nullable TarnException failure;
+
+    private boolean lastWriteFailed;
 
     /** An error raised during shutdown. The closing thread reads it after the journal thread ends. */
     private volatile @Nullable TarnException closeFailure;
@@ -187,6 +194,7 @@ final class JournalWorker {
             }
             report(segment, listener);
         }
+        lastWriteFailed = false;
     }
 
     /** Returns whether a record must be forced now. For an INTERVAL record, starts the deadline if none is set. */
@@ -207,9 +215,13 @@ final class JournalWorker {
 
     private void report(SegmentWriter segment, Journal.Listener listener) {
         segment.markReported();
-        if (segment.lastCsn() > reportedCsn) {
-            reportedCsn = segment.lastCsn();
-            listener.durable(reportedCsn);
+        try {
+            segments.advanceWatermark(false);
+        } finally {
+            if (segment.lastCsn() > reportedCsn) {
+                reportedCsn = segment.lastCsn();
+                listener.durable(reportedCsn);
+            }
         }
     }
 
@@ -233,6 +245,7 @@ final class JournalWorker {
                 && forceDeadlineNanos != Waits.NO_DEADLINE
                 && env.clock().nanoTime() - forceDeadlineNanos >= 0) {
             force(segment);
+            segments.advanceWatermark(false);
         }
     }
 
@@ -251,16 +264,41 @@ final class JournalWorker {
     private void writeCloseMarker() {
         SegmentWriter segment = segments.current();
         if (segment != null) {
-            segment.writeCloseMarker();
-            segment.markReported();
+            try {
+                segment.writeCloseMarker();
+                segment.markReported();
+            } catch (TarnException e) {
+                if (!isTemporary(e)) {
+                    throw e;
+                }
+                segment.truncateToReported(); // The records are already forced, and the marker is optional.
+            }
         }
+        segments.advanceWatermark(true);
     }
 
     private void fail(TarnException cause, Batch batch, Journal.Listener listener) {
         TarnException reported = undoWrites(cause);
-        failure = reported;
         forceDeadlineNanos = Waits.NO_DEADLINE;
-        listener.failed(firstRejectedCsn(batch), true, reported);
+        long fromCsn = firstRejectedCsn(batch);
+        if (batch.closing() || fromCsn == Long.MAX_VALUE || !isTemporary(reported)) {
+            failure = reported;
+            listener.failed(fromCsn, true, reported);
+            return;
+        }
+        segments.abandonCurrent();
+        segments.releaseUpTo(batch.releasedCsn());
+        listener.failed(fromCsn, false, reported);
+        if (lastWriteFailed) {
+            env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(RETRY_DELAY_NANOS));
+        }
+        lastWriteFailed = true;
+    }
+
+    /** Returns whether writing can continue. A failed force may have lost records, which only recovery rewrites. */
+    private boolean isTemporary(TarnException error) {
+        SegmentWriter segment = segments.current();
+        return error.code().isFileResourceShortage() && (segment == null || !segment.hasFailedForce());
     }
 
     /**

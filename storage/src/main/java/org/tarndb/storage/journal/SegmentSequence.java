@@ -23,6 +23,7 @@ final class SegmentSequence implements AutoCloseable {
     private final FileSystem files;
     private final Path directory;
     private final UUID databaseId;
+    private final Watermark watermark;
 
     /** Volatile because other threads can change it. */
     private volatile long segmentBytes;
@@ -37,11 +38,15 @@ final class SegmentSequence implements AutoCloseable {
     private long lastCsn;
     private long releasedCsn = Long.MIN_VALUE;
 
-    private SegmentSequence(Env env, Path directory, UUID databaseId, long segmentBytes, JournalEnd end) {
+    /** The first CSN of the segment after {@code lastSequence}, or 0. A retry reuses it to replace the same file. */
+    private long nextFirstCsn;
+
+    private SegmentSequence(Env env, JournalFiles location, long segmentBytes, JournalEnd end) {
         this.env = env;
         this.files = env.files();
-        this.directory = directory;
-        this.databaseId = databaseId;
+        this.directory = location.directory();
+        this.databaseId = location.databaseId();
+        this.watermark = new Watermark(files, location.watermark(), databaseId);
         this.segmentBytes = segmentBytes;
         this.completed = new ArrayDeque<>(end.segments());
         this.lastCsn = end.lastCsn();
@@ -55,10 +60,12 @@ final class SegmentSequence implements AutoCloseable {
      * Prepares to resume writing: truncates a torn tail, makes the recovered records durable and deletes leftover
      * files. The next record starts a new segment.
      */
-    static SegmentSequence open(Env env, Path directory, UUID databaseId, long segmentBytes, JournalEnd end) {
-        SegmentSequence sequence = new SegmentSequence(env, directory, databaseId, segmentBytes, end);
+    static SegmentSequence open(Env env, JournalFiles location, long segmentBytes, JournalEnd end) {
+        SegmentSequence sequence = new SegmentSequence(env, location, segmentBytes, end);
         sequence.makeDurable(end.forcedTo());
         sequence.deleteLeftovers();
+        sequence.advanceWatermark(false);
+        sequence.watermark.close(); // A journal that is never started must not hold files.
         return sequence;
     }
 
@@ -113,10 +120,11 @@ final class SegmentSequence implements AutoCloseable {
     /** Returns the current segment, creating one if necessary. */
     SegmentWriter forAppend(long csn) {
         if (current == null) {
+            nextFirstCsn = nextFirstCsn == 0 ? csn : nextFirstCsn;
             SegmentHeader header = new SegmentHeader(
-                    databaseId, lastSequence + 1, csn, env.entropy().nextLong(), lastSalt, lastEnd, lastCsn);
+                    databaseId, lastSequence + 1, nextFirstCsn, env.entropy().nextLong(), lastSalt, lastEnd, lastCsn);
             current = SegmentWriter.create(files, directory, header);
-            lastSequence = header.sequence();
+            advanceWatermark(true);
             deleteReleased();
         }
         return current;
@@ -130,11 +138,40 @@ final class SegmentSequence implements AutoCloseable {
     /** Closes the current segment. All its records must already be forced and acknowledged. */
     void completeCurrent(SegmentWriter segment) {
         completed.addLast(segment.info());
+        lastSequence = segment.header().sequence();
+        nextFirstCsn = 0;
         lastSalt = segment.header().salt();
         lastEnd = segment.info().sizeBytes();
         lastCsn = segment.lastCsn();
         current = null;
         closeFile(segment);
+    }
+
+    /**
+     * Stops writing to a segment that has been truncated. If it grew again, a crash could expose the truncated frames,
+     * whose checksums would be valid. An empty segment is replaced, so that repeated failures do not accumulate files.
+     */
+    void abandonCurrent() {
+        SegmentWriter segment = current;
+        if (segment == null) {
+            return;
+        }
+        advanceWatermark(false);
+        if (segment.size() > JournalLayout.HEADER_BYTES) {
+            completeCurrent(segment);
+        } else {
+            current = null;
+            closeFile(segment);
+        }
+    }
+
+    /** Records the end of the journal if it has been forced. No written record may be rejected afterward. */
+    void advanceWatermark(boolean force) {
+        if (current == null) {
+            watermark.advance(lastSequence, lastCsn, force);
+        } else if (current.isForced()) {
+            watermark.advance(current.header().sequence(), current.lastCsn(), force);
+        }
     }
 
     /** Closes a segment and ignores errors, because its contents are already forced or abandoned. */
@@ -200,6 +237,7 @@ final class SegmentSequence implements AutoCloseable {
 
     @Override
     public void close() {
+        watermark.close();
         if (current != null) {
             closeFile(current);
             current = null;

@@ -31,13 +31,16 @@ final class SegmentWriter implements AutoCloseable {
     /** Whether a failed write may have left bytes beyond {@code writtenOffset}. */
     private boolean writeFailed;
 
+    private boolean forceFailed;
     private long lastCsn;
+    private long reportedCsn;
 
     private SegmentWriter(SegmentName name, SegmentHeader header, FileHandle file) {
         this.name = name;
         this.header = header;
         this.file = file;
         this.lastCsn = header.previousCsn();
+        this.reportedCsn = lastCsn;
     }
 
     /**
@@ -94,9 +97,15 @@ final class SegmentWriter implements AutoCloseable {
     /** Makes all written frames durable. */
     void force() {
         if (forcedOffset < writtenOffset) {
+            forceFailed = true;
             file.force();
+            forceFailed = false;
             forcedOffset = writtenOffset;
         }
+    }
+
+    boolean hasFailedForce() {
+        return forceFailed;
     }
 
     boolean isForced() {
@@ -106,6 +115,7 @@ final class SegmentWriter implements AutoCloseable {
     /** Marks all written frames as acknowledged. */
     void markReported() {
         reportedOffset = writtenOffset;
+        reportedCsn = lastCsn;
     }
 
     /**
@@ -117,7 +127,11 @@ final class SegmentWriter implements AutoCloseable {
         if (writeFailed || writtenOffset > reportedOffset) {
             file.truncate(reportedOffset);
             file.force();
+            forcedOffset = reportedOffset;
         }
+        writtenOffset = reportedOffset;
+        lastCsn = reportedCsn;
+        buffer.clear();
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,14 @@ class IoErrorsTest {
         assertEquals(ErrorCode.IO_ERROR, e.code());
         assertTrue(message.startsWith("could not lock \"/db/f\": ") && message.contains(reason), message);
         assertFalse(message.contains("FileNotFound"), message);
+    }
+
+    @Test
+    void recognizesDescriptorShortage() {
+        IOException cause = new FileNotFoundException("/db/f (Too many open files)");
+        assertEquals(
+                ErrorCode.TOO_MANY_OPEN_FILES,
+                IoErrors.of("open", Path.of("/db/f"), cause).code());
     }
 
     static Stream<IOException> fullDisks() {

@@ -58,7 +58,8 @@ public final class SimulatedFileSystem implements FileSystem {
     /** The error to inject. */
     public enum Fault {
         IO_ERROR,
-        DISK_FULL
+        DISK_FULL,
+        TOO_MANY_OPEN_FILES
     }
 
     /** A count for {@link #fail} that makes the fault permanent. */
@@ -403,7 +404,7 @@ public final class SimulatedFileSystem implements FileSystem {
     }
 
     private static TarnException failure(Fault fault, Operation operation, Path path, String reason) {
-        ErrorCode code = fault == Fault.DISK_FULL ? ErrorCode.DISK_FULL : ErrorCode.IO_ERROR;
+        ErrorCode code = ErrorCode.valueOf(fault.name());
         return new TarnException(code, "simulated " + fault + ": " + operation + " " + path + ", " + reason);
     }
 

@@ -62,7 +62,7 @@ class FileJournalTest {
             fixture.append(csn, expected.get(csn));
         }
         fixture.journal.close();
-        assertTrue(fixture.files.allFiles().size() > 3, "several segments");
+        assertTrue(fixture.files.list(JournalFixture.DIRECTORY).size() > 3, "several segments");
         for (long after = 0; after <= 61; after++) {
             assertRecords(expected.tailMap(after, false), JournalFixture.read(fixture.files, after));
         }
@@ -102,7 +102,7 @@ class FileJournalTest {
         }
         fixture.listener.awaitDurable(500);
         long changes = fixture.files.changes() - before;
-        assertTrue(changes <= 4, "at most two writes and two forces, not " + changes);
+        assertTrue(changes <= 6, "at most two writes, forces and watermark updates each, not " + changes);
         fixture.journal.close();
     }
 
@@ -142,13 +142,13 @@ class FileJournalTest {
         for (long csn = 1; csn <= 50; csn++) {
             fixture.append(csn, new byte[50]);
         }
-        int before = fixture.files.allFiles().size();
+        int before = fixture.files.list(JournalFixture.DIRECTORY).size();
         long sizeBefore = fixture.journal.sizeBytes();
         fixture.journal.releaseUpTo(25);
         // Once the second record is acknowledged, the journal thread has processed the release.
         fixture.append(51, new byte[50]);
         fixture.append(52, new byte[50]);
-        assertTrue(fixture.files.allFiles().size() < before);
+        assertTrue(fixture.files.list(JournalFixture.DIRECTORY).size() < before);
         assertTrue(fixture.journal.sizeBytes() < sizeBefore * 2 / 3);
         assertEquals(27, JournalFixture.read(fixture.files, 25).records().size());
         TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(fixture.files, 3));
@@ -156,7 +156,7 @@ class FileJournalTest {
         fixture.journal.releaseUpTo(52);
         fixture.journal.close();
         assertEquals(0, fixture.journal.sizeBytes());
-        assertEquals(1, fixture.files.allFiles().size());
+        assertEquals(1, fixture.files.list(JournalFixture.DIRECTORY).size());
         assertEquals(0, JournalFixture.read(fixture.files, 52).records().size());
     }
 
@@ -194,7 +194,7 @@ class FileJournalTest {
         assertTrue(fixture.append(32, new byte[50]));
         fixture.journal.close();
         assertEquals(2, JournalFixture.read(fixture.files, 30).records().size());
-        assertTrue(fixture.files.allFiles().size() <= 2);
+        assertTrue(fixture.files.list(JournalFixture.DIRECTORY).size() <= 2);
     }
 
     @Test
@@ -223,19 +223,19 @@ class FileJournalTest {
     @Test
     void opensReadsAndClosesOnInterruptedThread() throws InterruptedException {
         Env env = Env.system();
-        UUID database = UUID.randomUUID();
+        JournalFiles location = new JournalFiles(temporary, temporary.resolve("watermark"), UUID.randomUUID());
         for (int round = 0; round < 3; round++) {
             Thread.currentThread().interrupt();
             List<Long> csns = new ArrayList<>();
             JournalEnd end;
-            try (JournalReader reader = JournalReader.open(FileSystem.local(), temporary, database, 0)) {
+            try (JournalReader reader = JournalReader.open(FileSystem.local(), location, 0)) {
                 while (reader.next()) {
                     csns.add(reader.csn());
                     assertArrayEquals(new byte[] {(byte) reader.csn()}, JournalFixture.bytes(reader.record()));
                 }
                 end = reader.end();
             }
-            FileJournal journal = FileJournal.open(env, temporary, database, JournalFixture.ONE_SEGMENT, end);
+            FileJournal journal = FileJournal.open(env, location, JournalFixture.ONE_SEGMENT, end);
             RecordingListener recorder = new RecordingListener();
             journal.start(recorder);
             for (long csn = 1 + round * 10; csn <= 10 + round * 10; csn++) {

@@ -23,7 +23,10 @@ import org.tarndb.storage.format.Crc32c;
 class JournalCorruptionTest {
     private static final Pattern OFFSET = Pattern.compile("at offset (\\d+)");
 
-    /** Writes two segments of four records each. The second ends with a clean close or a process kill. */
+    /**
+     * Writes two segments of four records each. The second ends with a clean close, or with a crash that loses the
+     * watermark.
+     */
     private static SimulatedFileSystem journal(boolean closed) throws InterruptedException {
         SimulatedFileSystem files = JournalFixture.newFiles();
         for (int restart = 0; restart < 2; restart++) {
@@ -33,6 +36,7 @@ class JournalCorruptionTest {
             }
             if (restart == 1 && !closed) {
                 files = files.kill();
+                files.delete(JournalFixture.LOCATION.watermark());
             }
             fixture.journal.close();
         }
@@ -42,9 +46,9 @@ class JournalCorruptionTest {
     @Test
     void detectsCorruptionAtEveryByteOfClosedJournal() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
-        for (Path path : files.allFiles()) {
+        for (Path path : files.list(JournalFixture.DIRECTORY)) {
             byte[] original = files.contents(path);
-            boolean last = path.equals(files.allFiles().get(1));
+            boolean last = path.equals(files.list(JournalFixture.DIRECTORY).get(1));
             long closingFrame = original.length - JournalLayout.frameBytes(0);
             for (int position = 0; position < original.length; position++) {
                 flipBit(files, path, original, position);
@@ -61,9 +65,9 @@ class JournalCorruptionTest {
 
     /** No later frame proves that the last record was forced, so its corruption looks like a torn write. */
     @Test
-    void treatsOnlyLastRecordAsTornAfterKill() throws InterruptedException {
+    void treatsOnlyLastRecordAsTornWithoutWatermark() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
-        Path last = files.allFiles().get(1);
+        Path last = files.list(JournalFixture.DIRECTORY).get(1);
         byte[] original = files.contents(last);
         long lastRecord = original.length - JournalLayout.frameBytes(17 * 4);
         for (int position = 0; position < original.length; position++) {
@@ -79,7 +83,7 @@ class JournalCorruptionTest {
     @Test
     void treatsIncompleteLastWriteAsTorn() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
-        Path last = files.allFiles().get(1);
+        Path last = files.list(JournalFixture.DIRECTORY).get(1);
         byte[] original = files.contents(last);
         int lastRecord = (int) (original.length - JournalLayout.frameBytes(17 * 4));
         for (int length = lastRecord + 1; length < original.length; length++) {
@@ -108,8 +112,9 @@ class JournalCorruptionTest {
                 fixture.append(3, new byte[10]);
             }
             SimulatedFileSystem files = fixture.files.kill();
+            files.delete(JournalFixture.LOCATION.watermark());
             fixture.journal.close();
-            Path segment = files.allFiles().get(0);
+            Path segment = files.list(JournalFixture.DIRECTORY).get(0);
             byte[] original = files.contents(segment);
             int record = JournalLayout.HEADER_BYTES + JournalLayout.frameBytes(10);
             int end = record + 5 * JournalLayout.frameBytes(30);
@@ -125,9 +130,38 @@ class JournalCorruptionTest {
     }
 
     @Test
+    void detectsLossOfAnyForcedByteAfterKill() throws InterruptedException {
+        JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
+        fixture.append(1, new byte[20]);
+        fixture.append(2, new byte[20]);
+        SimulatedFileSystem files = fixture.files.kill();
+        fixture.journal.close();
+        Path last = files.list(JournalFixture.DIRECTORY).get(0);
+        byte[] original = files.contents(last);
+        for (int position = 0; position < original.length; position++) {
+            files.setContents(last, Arrays.copyOf(original, position));
+            assertCorruptedAt(files, last, position);
+            flipBit(files, last, original, position);
+            assertCorruptedAt(files, last, position);
+        }
+    }
+
+    @Test
+    void detectsDeletedUnforcedSegmentAfterPowerLoss() throws InterruptedException {
+        JournalFixture fixture = JournalFixture.open(journal(true), 0, JournalOptions.of(SyncPolicy.OFF), 5);
+        fixture.append(9, new byte[20]);
+        for (long seed = 0; seed < 20; seed++) {
+            SimulatedFileSystem files = fixture.files.crash(seed);
+            files.delete(files.list(JournalFixture.DIRECTORY).get(2));
+            assertThrowsCorrupted(() -> JournalFixture.read(files, 0), "0000000003-");
+        }
+        fixture.journal.close();
+    }
+
+    @Test
     void truncatesTornTailOnOpen() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
-        Path last = files.allFiles().get(1);
+        Path last = files.list(JournalFixture.DIRECTORY).get(1);
         byte[] original = files.contents(last);
         files.setContents(last, Arrays.copyOf(original, original.length - 9));
         JournalFixture fixture = JournalFixture.open(files, 0, JournalFixture.ONE_SEGMENT, 5);
@@ -152,8 +186,8 @@ class JournalCorruptionTest {
             fixture.append(csn, new byte[60]);
         }
         fixture.journal.close();
-        List<Path> segments = files.allFiles();
-        for (Path missing : segments.subList(0, segments.size() - 1)) {
+        List<Path> segments = files.list(JournalFixture.DIRECTORY);
+        for (Path missing : segments) {
             SimulatedFileSystem damaged = files.kill();
             damaged.delete(missing);
             TarnException e = assertThrows(TarnException.class, () -> JournalFixture.read(damaged, 0));
@@ -173,7 +207,7 @@ class JournalCorruptionTest {
     @Test
     void rejectsEmptyJournalAfterCheckpoint() throws InterruptedException {
         SimulatedFileSystem files = journal(false);
-        files.allFiles().forEach(files::delete);
+        files.list(JournalFixture.DIRECTORY).forEach(files::delete);
         assertThrowsCorrupted(() -> JournalFixture.read(files, 2), JournalFixture.DIRECTORY.toString());
         assertEquals(0, JournalFixture.read(files, 0).records().size());
     }
@@ -181,10 +215,14 @@ class JournalCorruptionTest {
     @Test
     void rejectsSegmentWithWrongDatabaseOrName() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
-        Path first = files.allFiles().get(0);
-        Path second = files.allFiles().get(1);
+        Path first = files.list(JournalFixture.DIRECTORY).get(0);
+        Path second = files.list(JournalFixture.DIRECTORY).get(1);
         assertThrowsCorrupted(
-                () -> JournalReader.open(files, JournalFixture.DIRECTORY, new UUID(1, 1), 0), second.toString());
+                () -> JournalReader.open(
+                        files,
+                        new JournalFiles(JournalFixture.DIRECTORY, JournalFixture.LOCATION.watermark(), new UUID(1, 1)),
+                        0),
+                second.toString());
         files.setContents(second, files.contents(first));
         assertThrowsCorrupted(() -> JournalFixture.read(files, 0), second.toString());
     }
@@ -192,7 +230,7 @@ class JournalCorruptionTest {
     @Test
     void rejectsNewerFormatVersion() throws InterruptedException {
         SimulatedFileSystem files = journal(true);
-        Path last = files.allFiles().get(1);
+        Path last = files.list(JournalFixture.DIRECTORY).get(1);
         byte[] newer = files.contents(last);
         newer[11] = 9; // The low byte of the format version.
         int crc = Crc32c.of(newer, 0, JournalLayout.HEADER_BYTES - 4);

@@ -27,7 +27,8 @@ class JournalFailureTest {
             value = Operation.class,
             names = {"WRITE", "FORCE"})
     void rejectsFromFirstUnacknowledgedRecord(Operation operation) throws InterruptedException {
-        for (Fault fault : Fault.values()) {
+        for (Fault fault :
+                operation == Operation.FORCE ? List.of(Fault.IO_ERROR, Fault.DISK_FULL) : List.of(Fault.IO_ERROR)) {
             JournalFixture fixture = JournalFixture.open(JournalFixture.ONE_SEGMENT);
             fixture.append(1, new byte[1000]);
             fixture.append(3, new byte[1000]);

@@ -16,6 +16,7 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 final class JournalFixture {
     static final Path DIRECTORY = Path.of("/db/journal").toAbsolutePath();
     static final UUID DATABASE = new UUID(17, 42);
+    static final JournalFiles LOCATION = new JournalFiles(DIRECTORY, DIRECTORY.resolveSibling("watermark"), DATABASE);
     static final JournalOptions SMALL_SEGMENTS = new JournalOptions(SyncPolicy.SYNC, 400);
     static final JournalOptions ONE_SEGMENT = JournalOptions.of(SyncPolicy.SYNC);
 
@@ -46,7 +47,7 @@ final class JournalFixture {
 
     static JournalFixture open(SimulatedFileSystem files, long afterCsn, JournalOptions options, Env env) {
         ReadResult found = read(files, afterCsn);
-        return new JournalFixture(files, found, FileJournal.open(env, DIRECTORY, DATABASE, options, found.end()));
+        return new JournalFixture(files, found, FileJournal.open(env, LOCATION, options, found.end()));
     }
 
     static JournalFixture open(JournalOptions options) {
@@ -55,7 +56,7 @@ final class JournalFixture {
 
     static ReadResult read(SimulatedFileSystem files, long afterCsn) {
         Map<Long, byte[]> records = new LinkedHashMap<>();
-        try (JournalReader reader = JournalReader.open(files, DIRECTORY, DATABASE, afterCsn)) {
+        try (JournalReader reader = JournalReader.open(files, LOCATION, afterCsn)) {
             while (reader.next()) {
                 records.put(reader.csn(), bytes(reader.record()));
             }

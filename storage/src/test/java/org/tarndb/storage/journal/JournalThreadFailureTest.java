@@ -98,8 +98,7 @@ class JournalThreadFailureTest {
     private static FileJournal open(SimulatedFileSystem files, Env env, Journal.Listener listener) {
         Env quietEnv = new Env(files, env.clock(), env.waits(), JournalThreadFailureTest::startQuietly, env.entropy());
         JournalEnd end = JournalFixture.read(files, 0).end();
-        FileJournal journal = FileJournal.open(
-                quietEnv, JournalFixture.DIRECTORY, JournalFixture.DATABASE, JournalFixture.ONE_SEGMENT, end);
+        FileJournal journal = FileJournal.open(quietEnv, JournalFixture.LOCATION, JournalFixture.ONE_SEGMENT, end);
         journal.start(listener);
         return journal;
     }

@@ -132,8 +132,7 @@ public final class DirectoryCheck {
 
     private void checkJournal(DatabaseFiles files, long afterCsn) {
         long records = 0;
-        try (JournalReader journal =
-                JournalReader.open(env.files(), files.journalDirectory(), files.databaseId(), afterCsn)) {
+        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), afterCsn)) {
             while (journal.next()) {
                 records++;
             }

@@ -38,6 +38,13 @@ final class CommitLog {
         return ++lastCsn;
     }
 
+    /** See {@link Journal#discardQueued}. */
+    void discardQueued() {
+        if (journal != null) {
+            journal.discardQueued();
+        }
+    }
+
     /** Appends the record, if any, and notifies the quorum. Throws the errors of {@link Journal#append}. */
     void append(long csn, @Nullable JournalRecord record, Durability durability) {
         if (journal != null && record != null) {

@@ -174,7 +174,9 @@ final class CommitOrder {
             throw TarnException.internal(
                     "journal rejected CSN " + fromCsn + " although CSN " + limbo.durableCsn() + " is durable");
         }
-        if (permanent && writeError == null) {
+        if (!permanent) {
+            log.discardQueued();
+        } else if (writeError == null) {
             writeError = cause.wrap(
                             ErrorCode.DATABASE_READ_ONLY,
                             "database is read-only after a journal failure: " + cause.primaryMessage())
@@ -183,10 +185,15 @@ final class CommitOrder {
         // Recovery discards synchronous commits without a decision, so their rollback is certain.
         long certainFrom = csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn()));
         decisions.discardConfirms(fromCsn);
-        // After a permanent failure, no further decision can be written.
-        long undecidable = permanent ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
+        // After a permanent failure or during shutdown, no further decision can be written.
+        long undecidable =
+                writeError != null ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
         rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
         decisions.discardRollbacks(fromCsn).forEach(this::appendRollback);
+        if (cause.code().isFileResourceShortage()) {
+            // Retrying their decision would block the committers until the shortage ends.
+            rollBackUndecided(cause);
+        }
         advance();
     }
 

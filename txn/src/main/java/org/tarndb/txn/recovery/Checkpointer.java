@@ -59,6 +59,8 @@ public final class Checkpointer implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
+    private volatile @Nullable TarnException lastError;
+
     /** Starts the thread. A checkpoint is always due once the journal exceeds {@code journalBytes}. */
     public Checkpointer(Env env, CommitPipeline pipeline, CheckpointStore store, Journal journal, long journalBytes) {
         this.env = env;
@@ -78,6 +80,11 @@ public final class Checkpointer implements AutoCloseable {
                 wake.set();
             }
         }
+    }
+
+    /** Returns the error of the most recent checkpoint, or null if it succeeded. */
+    public @Nullable TarnException lastError() {
+        return lastError;
     }
 
     private boolean isDue() {
@@ -105,8 +112,8 @@ public final class Checkpointer implements AutoCloseable {
 
     /**
      * Writes a final checkpoint if there are new commits, waiting uninterruptibly. This speeds up the next open and
-     * makes a closed database independent of the journal's tail, where damage looks like a torn write. A failure is
-     * only logged, because the journal still has the commits.
+     * makes a closed database independent of the journal's tail. A failure is only logged, because the journal still
+     * has the commits.
      */
     public void checkpointBeforeClose() {
         long csn = store.latest().map(Checkpoint::csn).orElse(0L);
@@ -169,6 +176,7 @@ public final class Checkpointer implements AutoCloseable {
             error = new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
             trigger.onFailure(journal.sizeBytes());
         } finally {
+            lastError = error;
             if (error != null && batch.isEmpty()) {
                 LOGGER.log(System.Logger.Level.DEBUG, "Background checkpoint failed; keeping the journal", error);
             }

@@ -62,8 +62,7 @@ public final class Recovery {
         TransactionOutcomes outcomes = properties.outcomes();
         Replay replay = new Replay(version, outcomes, new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE)));
         long records = 0;
-        try (JournalReader journal =
-                JournalReader.open(env.files(), files.journalDirectory(), files.databaseId(), version.csn())) {
+        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), version.csn())) {
             while (journal.next()) {
                 String source = "journal record at CSN " + journal.csn();
                 replay.add(journal.csn(), CommitRecord.decode(journal.record(), source));

@@ -25,7 +25,7 @@ import org.tarndb.txn.status.TransactionOutcomes;
 final class Replay {
     /** Resource failures, which do not indicate a corrupted record. */
     private static final Set<ErrorCode> SORT_FAILURES =
-            EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
+            EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.TOO_MANY_OPEN_FILES, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
 
     private record HeldCommit(long csn, JournalEntry.Commit commit) {}
 

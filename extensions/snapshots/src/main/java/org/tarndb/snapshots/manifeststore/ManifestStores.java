@@ -116,6 +116,7 @@ public final class ManifestStores {
         // Omit the name, which may contain a password.
         throw invalid("unrecognized manifest store type", null)
                 .withDetail("Available types: " + known + ".")
-                .withHint("Define the store as \"type:address\", or add the store's module to the class path.");
+                .withHint("Define the store as \"type:address\" or \"" + NONE
+                        + "\", or add the store's module to the class path.");
     }
 }
