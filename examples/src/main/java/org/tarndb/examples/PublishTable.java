@@ -18,7 +18,7 @@ public final class PublishTable {
                 Files.createTempDirectory("tarn-example").resolve("sale").toString();
 
         // SQL can reach only the locations that the connection allows.
- try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + location);
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + location);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE sale (id BIGINT PRIMARY KEY, amount DECIMAL(10, 2) NOT NULL)");
             statement.execute("INSERT INTO sale VALUES (1, 10.00), (2, 20.00)");

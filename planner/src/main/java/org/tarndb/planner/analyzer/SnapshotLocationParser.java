@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.regex.Pattern;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -22,9 +22,9 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
  */
 public final class SnapshotLocationParser {
     /** Matches user information in a URI, even if the secret contains a slash. */
- private static final Pattern USER_INFO = Pattern.compile("[^/]*://[^/:@]*+(@|:[^@]*+@)");
+    private static final Pattern USER_INFO = Pattern.compile("[^/]*://[^/:@]*+(@|:[^@]*+@)");
 
- private SnapshotLocationParser() {}
+    private SnapshotLocationParser() {}
 
     /**
      * Parses a location. The query string is moved from the URI to the options.
@@ -33,9 +33,11 @@ public final class SnapshotLocationParser {
      */
     public static SnapshotLocation of(String location, List<Option> withClause) {
         // Locations appear in the catalog, in system views and in error messages.
- if (USER_INFO.matcher(location).lookingAt()) {
- throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not contain credentials").withHint("Define them with the connection properties \"object_store.NAME.OPTION\"."); }
- int queryStart = location.indexOf('?');
+        if (USER_INFO.matcher(location).lookingAt()) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not contain credentials")
+                    .withHint("Define them with the connection properties \"object_store.NAME.OPTION\".");
+        }
+        int queryStart = location.indexOf('?');
         String uri = queryStart < 0 ? location : location.substring(0, queryStart);
         if (uri.isBlank()) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "snapshot location must not be empty")

@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.SnapshotSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.scan.IndexOnlyScan;
@@ -35,15 +35,16 @@ record PlannedStatement(
         StatementPlan plan,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
-        List<SnapshotScan> snapshotScans, List<SnapshotSource> snapshotSources) {
+        List<SnapshotScan> snapshotScans,
+        List<SnapshotSource> snapshotSources) {
     /** A statement is replanned when a table grows or shrinks by this factor. */
     private static final long REPLAN_FACTOR = 8;
     /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_TABLE_ROWS = 256;
 
     static PlannedStatement of(StatementPlan plan, ReadView view, List<SnapshotSource> snapshotSources) {
-        PlannedStatement planned =
-                new PlannedStatement(view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
+        PlannedStatement planned = new PlannedStatement(
+                view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
         planned.collectAssumptions(plan.operators(), view);
         return planned;
     }
@@ -97,9 +98,9 @@ record PlannedStatement(
             }
         }
         for (SnapshotSource source : snapshotSources) {
- context.tableSnapshot(source); // Applies this session's external-access policy to a shared plan.
- }
- return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
+            context.tableSnapshot(source); // Applies this session's external-access policy to a shared plan.
+        }
+        return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
     }
 
     record TableSize(TableDef table, long rows) {}

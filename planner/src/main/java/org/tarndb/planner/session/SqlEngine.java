@@ -116,7 +116,9 @@ public final class SqlEngine implements AutoCloseable {
         }
         try {
             planned = PlannedStatement.of(
-                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context), view, context.snapshotSources());
+                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context),
+                    view,
+                    context.snapshotSources());
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")

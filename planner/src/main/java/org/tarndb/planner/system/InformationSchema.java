@@ -1,5 +1,9 @@
 package org.tarndb.planner.system;
 
+import static org.tarndb.storage.type.SqlType.BIGINT;
+import static org.tarndb.storage.type.SqlType.INTEGER;
+import static org.tarndb.storage.type.SqlType.VARCHAR;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -7,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.planner.calcite.schema.VirtualTable;
+import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -27,9 +31,6 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
 import org.tarndb.txn.history.HistoryStatus;
-import static org.tarndb.storage.type.SqlType.BIGINT;
-import static org.tarndb.storage.type.SqlType.INTEGER;
-import static org.tarndb.storage.type.SqlType.VARCHAR;
 
 /**
  * The views of {@code information_schema}: a subset of ISO/IEC 9075-11, plus Tarn's index and monitoring views. The

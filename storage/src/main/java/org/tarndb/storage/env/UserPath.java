@@ -48,19 +48,15 @@ public final class UserPath {
      */
     public static @Nullable Path resolveLinks(Path path) {
         Path absolute = path.toAbsolutePath().normalize();
-        Path resolved = absolute.getRoot();
-        if (resolved == null) {
-            return null;
-        }
-        for (int i = 0; i < absolute.getNameCount(); i++) {
-            Path next = resolved.resolve(absolute.getName(i));
+        for (Path ancestor = absolute; ancestor != null; ancestor = ancestor.getParent()) {
             try {
-                resolved = next.toRealPath();
+                return ancestor.toRealPath().resolve(ancestor.relativize(absolute));
             } catch (IOException e) {
-                boolean missing = Files.notExists(next, LinkOption.NOFOLLOW_LINKS) || Files.isRegularFile(resolved);
-                return missing ? resolved.resolve(absolute.subpath(i, absolute.getNameCount())) : null;
+                if (!Files.notExists(ancestor, LinkOption.NOFOLLOW_LINKS)) {
+                    return null;
+                }
             }
         }
-        return resolved;
+        return null;
     }
 }

@@ -53,7 +53,8 @@ public class PublishBenchmark {
     public void load() throws SQLException, IOException {
         directory = TemporaryDirectory.create();
         existingLocation = directory.path().resolve("existing");
-        target = Target.tarn("jdbc:tarn:mem:publish;allowed_locations=*;manifest_store.bench=" + manifestStore); keepAlive = target.connect();
+        target = Target.tarn("jdbc:tarn:mem:publish;allowed_locations=*;manifest_store.bench=" + manifestStore);
+        keepAlive = target.connect();
         new Orders(scale).load(target);
         publishTo(existingLocation);
         duckDb = DriverManager.getConnection("jdbc:duckdb:");

@@ -62,9 +62,11 @@ record AllowedLocations(boolean all, List<Path> directories, List<String> prefix
     }
 
     /** Converts a {@code file:} URI. {@link Path#of(URI)} would reject unescaped non-ASCII characters. */
- static Path pathOf(URI uri) { return new File(uri).toPath(); }
+    static Path pathOf(URI uri) {
+        return new File(uri).toPath();
+    }
 
- /** Tests a real path. Null stands for a path whose links cannot be resolved. */
+    /** Tests a real path. Null stands for a path whose links cannot be resolved. */
     boolean containsPath(@Nullable Path realPath) {
         return all || (realPath != null && directories.stream().anyMatch(realPath::startsWith));
     }

@@ -133,6 +133,9 @@ public final class ExternalAccess {
     }
 
     private void requirePath(Path path) {
+        if (locations.all() && databaseDirectory == null) {
+            return;
+        }
         Path realPath = UserPath.resolveLinks(path);
         requireAllowed(path, realPath);
         if (databaseDirectory != null && realPath != null && realPath.startsWith(databaseDirectory)) {

@@ -1,6 +1,5 @@
 package org.tarndb.txn.snapshot;
 
-import org.tarndb.txn.access.ExternalAccess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -12,6 +11,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.memory.MemoryAccount;
 
 /** The publisher of one open database, which runs its publications and PUBLISH statements. Thread-safe. */
@@ -30,7 +30,8 @@ public interface PublicationService extends AutoCloseable {
     record Source(
             String name,
             UUID id,
-            Env env, ExternalAccess access,
+            Env env,
+            ExternalAccess access,
             @Nullable Path stateFile,
             Path temporaryDirectory,
             long recoveredCsn,

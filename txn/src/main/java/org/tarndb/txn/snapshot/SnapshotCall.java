@@ -1,9 +1,9 @@
 package org.tarndb.txn.snapshot;
 
-import org.tarndb.txn.access.ExternalAccess;
 import java.util.function.Consumer;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.access.ExternalAccess;
 
 /**
  * The context of a call to a {@link SnapshotProvider}.

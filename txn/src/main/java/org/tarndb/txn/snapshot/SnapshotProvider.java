@@ -1,11 +1,11 @@
 package org.tarndb.txn.snapshot;
 
-import org.tarndb.txn.access.ExternalAccess;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.txn.access.ExternalAccess;
 
 /**
  * The service provider interface for publishing and reading table snapshots.
@@ -30,8 +30,8 @@ public interface SnapshotProvider {
      */
     default void check(ExternalAccess access, List<TableDef> tables, SnapshotLocation location) {}
 
- /** Throws INSUFFICIENT_PRIVILEGE unless the policy allows the tables' locations and stores. */
- default void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation location) {}
+    /** Throws INSUFFICIENT_PRIVILEGE unless the policy allows the tables' locations and stores. */
+    default void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation location) {}
 
     /**
      * Checks that the location's table format supports expiry, without contacting a store.

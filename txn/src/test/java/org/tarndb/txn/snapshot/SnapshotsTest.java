@@ -1,6 +1,5 @@
 package org.tarndb.txn.snapshot;
 
-import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -18,6 +17,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.memory.MemoryAccount;
 
 /** Tests the engine without a snapshot provider on the class path. */
@@ -28,7 +28,9 @@ class SnapshotsTest {
     private PublicationService attach(DatabaseVersion version) {
         return Snapshots.attach(new PublicationService.Source(
                 "test",
-                new UUID(0, 0), Env.system(), ExternalAccess.NONE,
+                new UUID(0, 0),
+                Env.system(),
+                ExternalAccess.NONE,
                 directory.resolve("state"),
                 directory,
                 version.csn(),

@@ -1,12 +1,12 @@
 package org.tarndb.cli.snapshots;
 
-import java.util.Properties;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Properties;
 
 /** A connection to one copy of the database that applies batches and publishes both tables. Not thread-safe. */
 final class Publisher implements AutoCloseable {

@@ -1,16 +1,16 @@
 package org.tarndb.cli.snapshots;
 
-import java.io.StringReader;
-import java.util.Properties;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Properties;
 import org.tarndb.cli.support.Commands;
 
 /**
@@ -28,7 +28,9 @@ final class PublisherProcess implements AutoCloseable {
         requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
         replies = process.inputReader(StandardCharsets.UTF_8);
         // The properties may contain a password, so keep them off the command line.
-        destination.properties().store(requests, null); requests.println(); requests.println(CrashingObjectStore.SCHEME_PREFIX + destination.location(""));
+        destination.properties().store(requests, null);
+        requests.println();
+        requests.println(CrashingObjectStore.SCHEME_PREFIX + destination.location(""));
     }
 
     void startPublishing(int batch) {
@@ -63,8 +65,11 @@ final class PublisherProcess implements AutoCloseable {
     public static void main(String[] args) throws SQLException, IOException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         Properties properties = new Properties();
- for (String line; (line = input.readLine()) != null && !line.isEmpty(); ) { properties.load(new StringReader(line)); }
- try (Publisher publisher = new Publisher(Path.of(args[0]), Objects.requireNonNull(input.readLine()), properties)) {
+        for (String line; (line = input.readLine()) != null && !line.isEmpty(); ) {
+            properties.load(new StringReader(line));
+        }
+        try (Publisher publisher =
+                new Publisher(Path.of(args[0]), Objects.requireNonNull(input.readLine()), properties)) {
             for (String line; (line = input.readLine()) != null; ) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length > 1) {

@@ -91,7 +91,8 @@ public final class SnapshotsDemo extends BaseCommand {
 
     private void run(Path survivorDirectory, Path childDirectory, Destination destination)
             throws SQLException, IOException, InterruptedException {
-        try (Publisher survivor = new Publisher(survivorDirectory, destination.location(""), destination.properties())) {
+        try (Publisher survivor =
+                new Publisher(survivorDirectory, destination.location(""), destination.properties())) {
             expect(survivor.publish(batch), Outcome.PUBLISHED);
             try (SnapshotChecker checker = new SnapshotChecker(destination)) {
                 checker.start();

@@ -1,7 +1,7 @@
 package org.tarndb.snapshots.dynamodb;
 
-import org.tarndb.snapshots.option.AccessKey;
 import java.time.Duration;
+import org.tarndb.snapshots.option.AccessKey;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -39,8 +39,11 @@ final class DynamoDbClients {
             builder.endpointOverride(options.endpoint()).region(Region.US_EAST_1);
         }
         AccessKey key = options.accessKey();
- if (key != null) { builder.credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret()))); }
- if (options.region() != null) {
+        if (key != null) {
+            builder.credentialsProvider(
+                    StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret())));
+        }
+        if (options.region() != null) {
             builder.region(Region.of(options.region()));
         }
         try {

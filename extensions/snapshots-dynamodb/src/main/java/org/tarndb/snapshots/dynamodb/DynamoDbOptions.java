@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.dynamodb;
 
-import org.tarndb.snapshots.option.AccessKey;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.option.AccessKey;
 import org.tarndb.snapshots.option.OptionValues;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -22,11 +22,17 @@ import org.tarndb.storage.error.TarnException;
  * @param retryDelay the maximum delay before the first retry; it doubles with each further retry
  */
 record DynamoDbOptions(
-        String table, @Nullable URI endpoint, @Nullable String region, @Nullable AccessKey accessKey, boolean create, Duration retryDelay) {
+        String table,
+        @Nullable URI endpoint,
+        @Nullable String region,
+        @Nullable AccessKey accessKey,
+        boolean create,
+        Duration retryDelay) {
     private static final String REGION = "region";
     private static final String ENDPOINT = "endpoint";
     private static final String CREATE = "create";
-    private static final Set<String> NAMES = new TreeSet<>(Set.of(REGION, ENDPOINT, CREATE, AccessKey.ID_OPTION, AccessKey.SECRET_OPTION));
+    private static final Set<String> NAMES =
+            new TreeSet<>(Set.of(REGION, ENDPOINT, CREATE, AccessKey.ID_OPTION, AccessKey.SECRET_OPTION));
     private static final Pattern TABLE = Pattern.compile("[A-Za-z0-9_.-]{3,255}");
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
@@ -43,7 +49,8 @@ record DynamoDbOptions(
         return new DynamoDbOptions(
                 table,
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
-                options.get(REGION), AccessKey.of(options),
+                options.get(REGION),
+                AccessKey.of(options),
                 OptionValues.flag(CREATE, options.getOrDefault(CREATE, "false")),
                 RETRY_DELAY);
     }

@@ -1,14 +1,11 @@
 package org.tarndb.snapshots.dynamodb;
 
-import java.util.Map;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -16,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +43,8 @@ class DynamoDbSqlTest {
     }
 
     private String manifestStore() {
-        return "dynamodb:manifests?create=true&access_key_id=id&secret_access_key=secret&region=eu-west-1&endpoint=" + server.endpoint();
+        return "dynamodb:manifests?create=true&access_key_id=" + System.getProperty("aws.accessKeyId")
+                + "&secret_access_key=secret&region=eu-west-1&endpoint=" + server.endpoint();
     }
 
     private void publish() throws SQLException {

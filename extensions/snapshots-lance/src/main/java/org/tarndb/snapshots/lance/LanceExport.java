@@ -74,8 +74,8 @@ final class LanceExport {
 
     PublishedTable publish() {
         // Lance's native code accesses the subdirectories directly, not through the checked object store.
- export.call().access().directoryToWrite(place.uri(), export.call().env().files());
- PublishedTable published = null;
+        export.call().access().directoryToWrite(place.uri(), export.call().env().files());
+        PublishedTable published = null;
         try {
             for (int attempt = 0; attempt < MAX_ATTEMPTS && published == null; attempt++) {
                 published = attempt();

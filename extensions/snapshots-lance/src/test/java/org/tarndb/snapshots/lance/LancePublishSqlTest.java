@@ -1,10 +1,10 @@
 package org.tarndb.snapshots.lance;
 
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -33,7 +33,15 @@ class LancePublishSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        sql = new SqlClient("jdbc:tarn:mem:", Map.of("allowed_locations", directory.toString(), "manifest_store.directory", "directory:" + directory.resolve("rows"), "manifest_store.jdbc", "jdbc:tarn:" + directory.resolve("db")));
+        sql = new SqlClient(
+                "jdbc:tarn:mem:",
+                Map.of(
+                        "allowed_locations",
+                        directory.toString(),
+                        "manifest_store.directory",
+                        "directory:" + directory.resolve("rows"),
+                        "manifest_store.jdbc",
+                        "jdbc:tarn:" + directory.resolve("db")));
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(20), price DECIMAL(10, 2))");
         sql.run("INSERT INTO t VALUES (1, 'one', 1.50), (2, NULL, NULL), (3, 'three', -3.00)");
     }
@@ -122,11 +130,14 @@ class LancePublishSqlTest {
                         + "' RETAIN 2 VERSIONS WITH (format = 'lance')");
     }
 
-    @Test void deniesLinkThatLeavesAllowedLocation(@TempDir Path outside) throws IOException {
- Files.createSymbolicLink(Files.createDirectory(directory.resolve("t")).resolve("data"), outside);
- sql.fails("42501", "PUBLISH TABLE t" + to("t") + ")"); }
+    @Test
+    void deniesLinkThatLeavesAllowedLocation(@TempDir Path outside) throws IOException {
+        Files.createSymbolicLink(Files.createDirectory(directory.resolve("t")).resolve("data"), outside);
+        sql.fails("42501", "PUBLISH TABLE t" + to("t") + ")");
+    }
 
- @Test void rejectsIcebergOnlyStatements() throws SQLException {
+    @Test
+    void rejectsIcebergOnlyStatements() throws SQLException {
         sql.query("PUBLISH TABLE t" + to("t.lance") + ")");
         String from = " FROM '" + directory.resolve("t.lance") + "'";
         for (String statement : List.of(

@@ -1,8 +1,8 @@
 package org.tarndb.snapshots.s3;
 
-import org.tarndb.snapshots.option.AccessKey;
 import java.io.IOException;
 import java.time.Duration;
+import org.tarndb.snapshots.option.AccessKey;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -64,7 +64,8 @@ record S3Clients(
             throw new TarnException(
                             ErrorCode.INVALID_PARAMETER_VALUE, "could not create an S3 client for " + location.uri(), e)
                     .withDetail(reason)
-                    .withHint("Use a named object store with a \"region\" option, or set the AWS_REGION environment variable.");
+                    .withHint(
+                            "Use a named object store with a \"region\" option, or set the AWS_REGION environment variable.");
         }
     }
 
@@ -82,8 +83,11 @@ record S3Clients(
             builder.endpointOverride(options.endpoint());
         }
         AccessKey key = options.accessKey();
- if (key != null) { builder.credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret()))); }
- if (options.region() != null) {
+        if (key != null) {
+            builder.credentialsProvider(
+                    StaticCredentialsProvider.create(AwsBasicCredentials.create(key.id(), key.secret())));
+        }
+        if (options.region() != null) {
             builder.region(Region.of(options.region()));
         } else if (options.endpoint() != null) {
             builder.region(Region.US_EAST_1);

@@ -1,11 +1,11 @@
 package org.tarndb.snapshots.s3;
 
-import org.tarndb.snapshots.option.AccessKey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.option.AccessKey;
 import org.tarndb.snapshots.option.OptionValues;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -13,7 +13,8 @@ import org.tarndb.storage.error.TarnException;
 /** The parsed options that {@link S3ObjectStoreProvider} documents. */
 record S3Options(
         @Nullable URI endpoint,
-        @Nullable String region, @Nullable AccessKey accessKey,
+        @Nullable String region,
+        @Nullable AccessKey accessKey,
         boolean pathStyle,
         int partSizeBytes,
         Duration requestTimeout,
@@ -25,7 +26,15 @@ record S3Options(
     private static final String PART_SIZE = "part_size";
     private static final String REQUEST_TIMEOUT = "request_timeout";
     private static final String ATTEMPTS = "attempts";
-    private static final Set<String> NAMES = Set.of(ENDPOINT, REGION, PATH_STYLE, PART_SIZE, REQUEST_TIMEOUT, ATTEMPTS, AccessKey.ID_OPTION, AccessKey.SECRET_OPTION);
+    private static final Set<String> NAMES = Set.of(
+            ENDPOINT,
+            REGION,
+            PATH_STYLE,
+            PART_SIZE,
+            REQUEST_TIMEOUT,
+            ATTEMPTS,
+            AccessKey.ID_OPTION,
+            AccessKey.SECRET_OPTION);
 
     /** S3's minimum size for every part except the last. */
     private static final int MIN_PART_BYTES = 5 << 20;
@@ -45,7 +54,8 @@ record S3Options(
         OptionValues.requireKnown("an S3 object store", options.keySet(), NAMES);
         return new S3Options(
                 OptionValues.endpoint(ENDPOINT, options.get(ENDPOINT)),
-                options.get(REGION), AccessKey.of(options),
+                options.get(REGION),
+                AccessKey.of(options),
                 OptionValues.flag(PATH_STYLE, options.getOrDefault(PATH_STYLE, "false")),
                 partSize(options.getOrDefault(PART_SIZE, String.valueOf(DEFAULT_PART_BYTES))),
                 Duration.ofSeconds(OptionValues.number(

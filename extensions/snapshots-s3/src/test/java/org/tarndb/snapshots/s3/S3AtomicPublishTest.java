@@ -1,12 +1,12 @@
 package org.tarndb.snapshots.s3;
 
-import java.sql.Connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.sql.Statement;
 import java.io.IOException;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.snapshots.testkit.FaultyStores;
 import org.tarndb.snapshots.testkit.ScriptedFaults;
 import org.tarndb.snapshots.testkit.SimulatedCrash;
-import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.snapshots.testkit.StoreFaults;
@@ -121,7 +120,9 @@ class S3AtomicPublishTest {
     }
 
     private static boolean tryToPublish(S3SqlClient sql) throws SQLException {
-        try (Connection other = sql.newConnection(); Statement statement = other.createStatement()) { statement.execute("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("s3", "faulty"));
+        try (Connection other = sql.newConnection();
+                Statement statement = other.createStatement()) {
+            statement.execute("PUBLISH TABLE t, u TO 'faulty-" + sql.uri("") + "'" + sql.with("s3", "faulty"));
             return true;
         } catch (SimulatedCrash e) {
             return false;

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.s3;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
@@ -229,25 +229,38 @@ class S3SqlTest {
         }
     }
 
-    @Test void usesCredentialsOfNamedStoreWithinAllowedPrefix() throws SQLException {
- URI location = S3Server.INSTANCE.newLocation();
- Map<String, String> properties = S3SqlClient.stores("object_store", S3Server.INSTANCE.port());
- properties.put("allowed_locations", location + "t");
- properties.put("object_store.s3.access_key_id", S3Server.ACCESS_KEY);
- properties.put("object_store.s3.secret_access_key", "hunter2");
- try (S3SqlClient sql = new S3SqlClient(location, properties)) { fill(sql); assertFails(sql, sql.with(), "58030", "403"); }
- properties.put("object_store.s3.secret_access_key", S3Server.SECRET_KEY);
- try (S3SqlClient sql = new S3SqlClient(location, properties)) { fill(sql);
- sql.run("PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with());
- sql.fails("42501", "PUBLISH TABLE t TO '" + sql.uri("t2") + "'" + sql.with()); } }
+    @Test
+    void usesCredentialsOfNamedStoreWithinAllowedPrefix() throws SQLException {
+        URI location = S3Server.INSTANCE.newLocation();
+        Map<String, String> properties = S3SqlClient.stores("object_store", S3Server.INSTANCE.port());
+        properties.put("allowed_locations", location + "t");
+        properties.put("object_store.s3.access_key_id", S3Server.ACCESS_KEY);
+        properties.put("object_store.s3.secret_access_key", "hunter2");
+        try (S3SqlClient sql = new S3SqlClient(location, properties)) {
+            fill(sql);
+            assertFails(sql, sql.with(), "58030", "403");
+        }
+        properties.put("object_store.s3.secret_access_key", S3Server.SECRET_KEY);
+        try (S3SqlClient sql = new S3SqlClient(location, properties)) {
+            fill(sql);
+            sql.run("PUBLISH TABLE t TO '" + sql.uri("t") + "'" + sql.with());
+            sql.fails("42501", "PUBLISH TABLE t TO '" + sql.uri("t2") + "'" + sql.with());
+        }
+    }
 
- @Test void sqlCannotChooseEndpoint() throws Exception {
- try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = new S3SqlClient("object_store")) { fill(sql);
- proxy.hangAfter(Integer.MAX_VALUE);
- assertFails(sql, " WITH (endpoint = 'http://127.0.0.1:" + proxy.port() + "')", "22023", "endpoint");
- assertEquals(List.of(), proxy.requests()); } }
+    @Test
+    void sqlCannotChooseEndpoint() throws Exception {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = new S3SqlClient("object_store")) {
+            fill(sql);
+            proxy.hangAfter(Integer.MAX_VALUE);
+            assertFails(sql, " WITH (endpoint = 'http://127.0.0.1:" + proxy.port() + "')", "22023", "endpoint");
+            assertEquals(List.of(), proxy.requests());
+        }
+    }
 
- @Test void errorNamesInvalidOption() throws SQLException {
+    @Test
+    void errorNamesInvalidOption() throws SQLException {
         try (S3SqlClient sql = new S3SqlClient("object_store")) {
             fill(sql);
             assertFails(sql, " WITH (path_style = 'perhaps')", "22023", "path_style");

@@ -1,17 +1,16 @@
 package org.tarndb.snapshots.s3;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,11 +23,11 @@ import org.tarndb.storage.testkit.Interleavings;
 @Timeout(60)
 class UnresponsiveServerTest {
     /** Creates a client whose object store "proxy" has a one-hour request timeout. */
- private static S3SqlClient createTable(String manifestStore, FaultInjectingProxy proxy) throws SQLException {
- Map<String, String> stores = S3SqlClient.stores(manifestStore, S3Server.INSTANCE.port());
- S3Server.optionsAt(proxy.port()).forEach((name, value) -> stores.put("object_store.proxy." + name, value));
- stores.put("object_store.proxy.request_timeout", "3600");
- S3SqlClient sql = new S3SqlClient(S3Server.INSTANCE.newLocation(), stores);
+    private static S3SqlClient createTable(String manifestStore, FaultInjectingProxy proxy) throws SQLException {
+        Map<String, String> stores = S3SqlClient.stores(manifestStore, S3Server.INSTANCE.port());
+        S3Server.optionsAt(proxy.port()).forEach((name, value) -> stores.put("object_store.proxy." + name, value));
+        stores.put("object_store.proxy.request_timeout", "3600");
+        S3SqlClient sql = new S3SqlClient(S3Server.INSTANCE.newLocation(), stores);
         sql.run("CREATE TABLE t (id INT PRIMARY KEY, x INT)", "INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)");
         return sql;
     }
@@ -73,7 +72,8 @@ class UnresponsiveServerTest {
                 "CREATE TAG x ON '%s'%s"
             })
     void cancelEndsStatement(String text) throws Exception {
-        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy)) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = createTable("object_store", proxy)) {
             CountDownLatch hanging = proxy.hangAfter(0);
             String statement = String.format(text, sql.uri("t"), sql.with("proxy", "main"));
             assertEquals("57014", runAndCancel(sql, statement, hanging));
@@ -83,7 +83,8 @@ class UnresponsiveServerTest {
     /** Covers the requests of both planning and execution. */
     @Test
     void cancelEndsQueryAtEveryRequest() throws Exception {
-        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy)) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = createTable("object_store", proxy)) {
             sql.run(publish(sql, sql.with()));
             String query = "SELECT sum(x + id) FROM snapshot('" + sql.uri("t") + "?object_store=proxy')";
             proxy.hangAfter(Integer.MAX_VALUE);
@@ -111,7 +112,8 @@ class UnresponsiveServerTest {
 
     @Test
     void queryTimeoutEndsStatement() throws Exception {
-        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable("object_store", proxy);
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = createTable("object_store", proxy);
                 Statement statement = sql.connection().createStatement()) {
             proxy.hangAfter(0);
             statement.setQueryTimeout(1);
@@ -142,7 +144,8 @@ class UnresponsiveServerTest {
 
     /** Returns the requests for the second version, which exclude the one-time probe. */
     private static List<String> publishRequests(ManifestDatabase manifests) throws Exception {
-        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable(manifests.option(), proxy)) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = createTable(manifests.option(), proxy)) {
             sql.run(publish(sql, sql.with("proxy", "main")), "UPDATE t SET x = 1");
             proxy.hangAfter(Integer.MAX_VALUE);
             sql.run(publish(sql, sql.with("proxy", "main")));
@@ -151,7 +154,8 @@ class UnresponsiveServerTest {
     }
 
     private static void publishOnce(ManifestDatabase manifests, int forwarded) throws Exception {
-        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port()); S3SqlClient sql = createTable(manifests.option(), proxy)) {
+        try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
+                S3SqlClient sql = createTable(manifests.option(), proxy)) {
             String publish = publish(sql, sql.with("proxy", "main"));
             sql.run(publish, "UPDATE t SET x = 1");
             CountDownLatch hanging = proxy.hangAfter(forwarded);

@@ -1,9 +1,9 @@
 package org.tarndb.snapshots.iceberg;
 
-import org.jspecify.annotations.Nullable;
-import org.tarndb.snapshots.objectstore.ObjectKeys;
 import java.net.URI;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -16,7 +16,7 @@ final class IcebergLocations {
     private static final Pattern LOCAL_FILE =
             Pattern.compile("^file:(//(localhost)?)?/(?!/)", Pattern.CASE_INSENSITIVE);
 
-    private final String base; 
+    private final String base;
 
     IcebergLocations(ObjectStore store) {
         URI location = store.location();
@@ -34,11 +34,23 @@ final class IcebergLocations {
      * @throws TarnException SNAPSHOT_CORRUPTED if the location is outside the table's directory
      */
     String key(String location, String table) {
-        if (!location.startsWith(base + table) || location.indexOf('\\', base.length() + table.length()) >= 0) { throw outsideTable(location, null); }
- try { return ObjectKeys.check(location.substring(base.length())); } catch (IllegalArgumentException e) { throw outsideTable(location, e); } }
+        if (!location.startsWith(base + table) || location.indexOf('\\', base.length() + table.length()) >= 0) {
+            throw outsideTable(location, null);
+        }
+        try {
+            return ObjectKeys.check(location.substring(base.length()));
+        } catch (IllegalArgumentException e) {
+            throw outsideTable(location, e);
+        }
+    }
 
- private static TarnException outsideTable(String location, @Nullable Throwable cause) {
- return new TarnException(ErrorCode.SNAPSHOT_CORRUPTED, "file \"" + location + "\" is outside the table's directory", cause).withDetail("The table metadata was modified by another program."); }
+    private static TarnException outsideTable(String location, @Nullable Throwable cause) {
+        return new TarnException(
+                        ErrorCode.SNAPSHOT_CORRUPTED,
+                        "file \"" + location + "\" is outside the table's directory",
+                        cause)
+                .withDetail("The table metadata was modified by another program.");
+    }
 
     /** Normalizes equivalent spellings such as {@code file:/a}, {@code file:///a} and {@code file:///a/}. */
     static String normalize(String location) {

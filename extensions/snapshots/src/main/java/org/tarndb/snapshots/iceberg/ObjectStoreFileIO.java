@@ -42,7 +42,8 @@ public final class ObjectStoreFileIO implements FileIO {
 
     private final transient ObjectStore store;
     private final transient PutBatch batch;
-    private final transient IcebergLocations locations; private final String table;
+    private final transient IcebergLocations locations;
+    private final String table;
     private final transient ConcurrentLinkedQueue<String> writtenKeys = new ConcurrentLinkedQueue<>();
     private final transient Cache<String, byte[]> contents = Caffeine.newBuilder()
             .executor(Runnable::run)
@@ -51,10 +52,11 @@ public final class ObjectStoreFileIO implements FileIO {
             .build();
 
     /** Creates an instance that accesses only the table with key prefix {@code table}, which ends with a slash. */
- public ObjectStoreFileIO(ObjectStore store, String table) {
+    public ObjectStoreFileIO(ObjectStore store, String table) {
         this.store = store;
         this.batch = store.batch();
-        this.locations = new IcebergLocations(store); this.table = table;
+        this.locations = new IcebergLocations(store);
+        this.table = table;
     }
 
     /** Returns the absolute location of a key, as written in Iceberg metadata. */

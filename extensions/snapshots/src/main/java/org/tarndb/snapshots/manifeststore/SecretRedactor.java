@@ -36,7 +36,7 @@ final class SecretRedactor {
     /** Creates a filter for the secrets in a connection's URL and properties. */
     static SecretRedactor of(String url, Properties properties) {
         // The whole URL comes first, because it may hold a password in a syntax that the patterns do not cover.
- Set<String> secrets = new LinkedHashSet<>(List.of(url));
+        Set<String> secrets = new LinkedHashSet<>(List.of(url));
         for (String name : properties.stringPropertyNames()) {
             if (NAMED.matcher(name + "=x").matches()) {
                 secrets.add(properties.getProperty(name));

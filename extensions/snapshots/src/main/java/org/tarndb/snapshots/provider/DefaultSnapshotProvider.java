@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import org.tarndb.txn.access.ExternalAccess;
 import static org.tarndb.snapshots.iceberg.IcebergErrors.translate;
 
 import java.time.Duration;
@@ -37,6 +36,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublishedTable;
@@ -78,7 +78,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         TableOptions options = TableOptions.of(request.location());
         options.requireKnownTables(
                 request.tables().stream().map(DefaultSnapshotProvider::nameOf).toList());
-        List<TableLocation> tableLocations = tableLocations(request.call().access(), request.location(), request.tables());
+        List<TableLocation> tableLocations =
+                tableLocations(request.call().access(), request.location(), request.tables());
         if (!tableLocations.get(0).isIceberg()) {
             return new FormatPublisher(format(tableLocations.get(0), options), stores(request.call()), request)
                     .publish(tableLocations);
@@ -111,9 +112,12 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     @Override
-    public void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) { tableLocations(access, destination, tables); }
+    public void authorize(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) {
+        tableLocations(access, destination, tables);
+    }
 
- @Override public void check(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) {
+    @Override
+    public void check(ExternalAccess access, List<TableDef> tables, SnapshotLocation destination) {
         TableOptions options = TableOptions.of(destination);
         options.requireKnownTables(
                 tables.stream().map(DefaultSnapshotProvider::nameOf).toList());
@@ -159,7 +163,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     /** Resolves the location of each table, ignoring layout options. */
-    private static List<TableLocation> tableLocations(ExternalAccess access, SnapshotLocation destination, List<TableDef> tables) {
+    private static List<TableLocation> tableLocations(
+            ExternalAccess access, SnapshotLocation destination, List<TableDef> tables) {
         SnapshotLocation location = TableOptions.of(destination).location();
         if (tables.size() == 1 && !location.isParent()) {
             return List.of(TableLocation.ofTable(access, location));
@@ -203,7 +208,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     @Override
     public List<SnapshotInfo> list(SnapshotCall call, SnapshotLocation location) {
         return translate(location, () -> {
-            try (TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(),location), stores(call))) {
+            try (TableHandle target =
+                    TableHandle.openForRead(call, resolveIceberg(call.access(), location), stores(call))) {
                 return TableHistory.read(target).infos();
             }
         });
@@ -215,7 +221,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     }
 
     private SnapshotTable openTable(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
-        TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(),location), stores(call));
+        TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(), location), stores(call));
         try {
             TableHistory history = TableHistory.read(target);
             return new IcebergSnapshotTable(target, history, history.choose(version), call.cancellation());
@@ -237,7 +243,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
 
     private void changeTags(SnapshotCall call, SnapshotLocation location, Consumer<TableTags> change) {
         translate(location, () -> {
-            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(),location), stores(call))) {
+            try (TableHandle target =
+                    TableHandle.openForWrite(call, resolveIceberg(call.access(), location), stores(call))) {
                 return ConflictRetry.run(target, () -> {
                     TableTags tags = new TableTags(target, TableHistory.read(target));
                     call.cancellation().throwIfCancelled();
@@ -255,7 +262,8 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
         return translate(location, () -> {
-            try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(),table), stores(call))) {
+            try (TableHandle target =
+                    TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
                 SnapshotExpiry expiry = new SnapshotExpiry(call, target);
                 return ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan));
             }
@@ -288,8 +296,10 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             SnapshotLocation destination,
             List<TableDef> tables,
             BiConsumer<ManifestLog, ManifestTable> action) {
-        if (!TableLocation.namesManifestStore(destination)) { return; }
- for (TableLocation tableLocation : tableLocations(call.access(), destination, tables)) {
+        if (!TableLocation.namesManifestStore(destination)) {
+            return;
+        }
+        for (TableLocation tableLocation : tableLocations(call.access(), destination, tables)) {
             ManifestNaming naming = tableLocation.isIceberg()
                     ? ManifestNaming.ICEBERG_PATHS
                     : TableFormat.find(tableLocation.format()).naming();

@@ -50,7 +50,8 @@ final class TableHandle implements AutoCloseable {
         this.objectLease = objectLease;
         this.manifestLease = manifestLease;
         this.grace = new GracePeriod(call.env(), call.cancellation());
-        ObjectStore checked = new CheckedObjectStore(objectLease.get(), call.access()); this.store = checked.withCancellation(new StoreCancellation(call.cancellation(), grace.cancellation()));
+        ObjectStore checked = new CheckedObjectStore(objectLease.get(), call.access());
+        this.store = checked.withCancellation(new StoreCancellation(call.cancellation(), grace.cancellation()));
         this.commitStore = checked.withCancellation(StoreCancellation.of(grace.cancellation()));
         this.manifests = manifestLease == null
                 ? new ObjectStoreOnlyLog(warnings)
@@ -64,7 +65,11 @@ final class TableHandle implements AutoCloseable {
      * @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
      */
     static TableHandle openForWrite(SnapshotCall call, TableLocation tableLocation, StoreCache stores) {
-        return open(call, tableLocation, stores, store -> stores.probes().check(store, tableLocation.prefix(), tableLocation.storeOptions()));
+        return open(
+                call,
+                tableLocation,
+                stores,
+                store -> stores.probes().check(store, tableLocation.prefix(), tableLocation.storeOptions()));
     }
 
     /** Opens the stores without the probe, which would need write permission. */
@@ -83,10 +88,12 @@ final class TableHandle implements AutoCloseable {
         ResourceCache.Lease<ObjectStore> objects = null;
         try {
             objects = stores.objects(tableLocation);
-            check.check(new CheckedObjectStore(objects.get(), call.access()).withCancellation(StoreCancellation.of(call.cancellation())));
+            check.check(new CheckedObjectStore(objects.get(), call.access())
+                    .withCancellation(StoreCancellation.of(call.cancellation())));
             call.cancellation().throwIfCancelled();
             // Opening a manifest store creates its tables, and reading through it completes unfinished commits.
- return new TableHandle(call, tableLocation, objects, call.access().isReadOnly() ? null : stores.manifests(tableLocation));
+            return new TableHandle(
+                    call, tableLocation, objects, call.access().isReadOnly() ? null : stores.manifests(tableLocation));
         } catch (IOException e) {
             close(objects);
             throw StoreErrors.ioFailure("connect to object store", tableLocation.root(), e);

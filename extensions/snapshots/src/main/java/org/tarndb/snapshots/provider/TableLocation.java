@@ -1,15 +1,12 @@
 package org.tarndb.snapshots.provider;
 
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import org.tarndb.txn.access.ExternalAccess;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.format.TableFormat;
 import org.tarndb.snapshots.iceberg.CommitAuthority;
@@ -18,6 +15,7 @@ import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /**
@@ -35,7 +33,7 @@ record TableLocation(
     static final String FORMAT = "format";
     static final String MANIFEST_STORE = "manifest_store";
     private static final String OBJECT_STORE = "object_store";
- private static final List<String> OPTIONS = List.of(FORMAT, MANIFEST_STORE, OBJECT_STORE);
+    private static final List<String> OPTIONS = List.of(FORMAT, MANIFEST_STORE, OBJECT_STORE);
 
     /** Parses a location that refers to a single table. */
     static TableLocation ofTable(ExternalAccess access, SnapshotLocation location) {
@@ -80,13 +78,22 @@ record TableLocation(
         return location.options().getOrDefault(FORMAT, TableFormat.ICEBERG).toLowerCase(Locale.ROOT);
     }
 
-    private static TableLocation of(ExternalAccess access, SnapshotLocation location, URI uri, String rootPath, String name) {
- requireKnown(location.options().keySet());
- String objectStore = location.options().get(OBJECT_STORE);
+    private static TableLocation of(
+            ExternalAccess access, SnapshotLocation location, URI uri, String rootPath, String name) {
+        requireKnown(location.options().keySet());
+        String objectStore = location.options().get(OBJECT_STORE);
         try {
             URI root = new URI(uri.getScheme(), uri.getAuthority(), rootPath, null, null);
-            access.requireUri(new URI(uri.getScheme(), uri.getAuthority(), rootPath + ObjectKeys.check(name), null, null));
- return new TableLocation(root, name + "/", formatOf(location), namesManifestStore(location) ? access.manifestStore(manifestStoreOf(location)) : location.options().get(MANIFEST_STORE), objectStore == null ? Map.of() : access.objectStore(objectStore));
+            access.requireUri(
+                    new URI(uri.getScheme(), uri.getAuthority(), rootPath + ObjectKeys.check(name), null, null));
+            return new TableLocation(
+                    root,
+                    name + "/",
+                    formatOf(location),
+                    namesManifestStore(location)
+                            ? access.manifestStore(manifestStoreOf(location))
+                            : location.options().get(MANIFEST_STORE),
+                    objectStore == null ? Map.of() : access.objectStore(objectStore));
         } catch (URISyntaxException | IllegalArgumentException e) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE,
@@ -96,21 +103,32 @@ record TableLocation(
     }
 
     /** Returns whether a location refers to an external manifest store. */
- static boolean namesManifestStore(SnapshotLocation location) { return !manifestStoreOf(location).equals(ManifestStores.NONE); }
+    static boolean namesManifestStore(SnapshotLocation location) {
+        return !manifestStoreOf(location).equals(ManifestStores.NONE);
+    }
 
- private static String manifestStoreOf(SnapshotLocation location) { return location.options().getOrDefault(MANIFEST_STORE, ManifestStores.NONE); }
+    private static String manifestStoreOf(SnapshotLocation location) {
+        return location.options().getOrDefault(MANIFEST_STORE, ManifestStores.NONE);
+    }
 
- /** Rejects all options of the stores themselves, because they choose servers and carry secrets. */
- private static void requireKnown(Set<String> options) {
- for (String option : new TreeSet<>(options)) { if (!OPTIONS.contains(option)) {
- throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized option \"" + option + "\"")
- .withDetail("Valid options are format, manifest_store, object_store, partition_by and sort_by.")
- .withHint("Set store options with the connection properties \"object_store.NAME.OPTION\"."); } } }
+    /** Rejects all options of the stores themselves, because they choose servers and carry secrets. */
+    private static void requireKnown(Set<String> options) {
+        for (String option : new TreeSet<>(options)) {
+            if (!OPTIONS.contains(option)) {
+                throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized option \"" + option + "\"")
+                        .withDetail("Valid options are format, manifest_store, object_store, partition_by and sort_by.")
+                        .withHint("Set store options with the connection properties \"object_store.NAME.OPTION\".");
+            }
+        }
+    }
 
- /** Omits the stores, whose configuration may contain secrets. */
- @Override public String toString() { return root + prefix; }
+    /** Omits the stores, whose configuration may contain secrets. */
+    @Override
+    public String toString() {
+        return root + prefix;
+    }
 
- private static String stripTrailingSlashes(String path) {
+    private static String stripTrailingSlashes(String path) {
         String trimmed = path;
         while (trimmed.endsWith("/")) {
             trimmed = trimmed.substring(0, trimmed.length() - 1);

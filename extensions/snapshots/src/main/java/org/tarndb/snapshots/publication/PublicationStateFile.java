@@ -91,7 +91,10 @@ final class PublicationStateFile {
                     .putVarint(entry.snapshotId());
         }
         byte[] section = FileSection.encode(KIND, writer.toBytes());
-        Path temporary = directory.resolve(path.getFileName() + ".tmp"); if (files.exists(temporary)) { files.delete(temporary); }
+        Path temporary = directory.resolve(path.getFileName() + ".tmp");
+        if (files.exists(temporary)) {
+            files.delete(temporary);
+        }
         try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
             file.write(0, section, 0, section.length);
         }

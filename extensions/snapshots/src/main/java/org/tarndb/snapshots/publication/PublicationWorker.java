@@ -1,7 +1,5 @@
 package org.tarndb.snapshots.publication;
 
-import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.snapshot.PublicationService;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +23,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublicationStatus;
 import org.tarndb.txn.snapshot.PublicationStatus.LastRun;
 import org.tarndb.txn.snapshot.PublicationStatus.State;
@@ -43,7 +43,8 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 final class PublicationWorker {
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
-    private final Env env; private final ExternalAccess access;
+    private final Env env;
+    private final ExternalAccess access;
     private final Supplier<DatabaseVersion> confirmed;
     private final PublicationBackend backend;
     private final Publisher publisher;
@@ -87,7 +88,9 @@ final class PublicationWorker {
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
-        this.env = source.env(); this.access = source.access(); this.confirmed = source.confirmed();
+        this.env = source.env();
+        this.access = source.access();
+        this.confirmed = source.confirmed();
         this.backend = backend;
         this.publisher = publisher;
         this.definition = definition;

@@ -46,10 +46,14 @@ class JdbcSecretsTest {
         assertHidden(SecretRedactor.of("jdbc:x", properties).redact(e));
     }
 
-    @Test void redactsUrlWithUnknownPasswordSyntax() { String url = "jdbc:oracle:thin:scott/hunter2@host";
- assertHidden(SecretRedactor.of(url, new Properties()).redact(new SQLException("invalid URL " + url))); }
+    @Test
+    void redactsUrlWithUnknownPasswordSyntax() {
+        String url = "jdbc:oracle:thin:scott/hunter2@host";
+        assertHidden(SecretRedactor.of(url, new Properties()).redact(new SQLException("invalid URL " + url)));
+    }
 
- @Test void redactsSecretInCause() {
+    @Test
+    void redactsSecretInCause() {
         SQLException e = new SQLException("harmless", "08001", new IOException("token: " + SECRET));
         assertHidden(SecretRedactor.patternsOnly().redact(e));
         SQLException next = new SQLException("harmless", "08001");

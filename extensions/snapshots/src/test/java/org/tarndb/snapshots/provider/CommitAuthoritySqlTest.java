@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import org.tarndb.snapshots.testkit.SqlClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests mixing statements with and without {@code manifest_store} on one location. */
 class CommitAuthoritySqlTest {

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import org.tarndb.snapshots.testkit.SqlClient;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests access to a published table through a path other than its original location. */
 class CopiedTableSqlTest {

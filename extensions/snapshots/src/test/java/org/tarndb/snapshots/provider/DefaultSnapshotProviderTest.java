@@ -1,7 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import org.tarndb.snapshots.testkit.SqlClient;
-import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -31,6 +29,7 @@ import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
+import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -40,6 +39,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
 import org.tarndb.txn.snapshot.PublishedTable;
@@ -61,14 +61,17 @@ class DefaultSnapshotProviderTest {
 
     private final Env env = Env.system();
     private final List<String> warnings = new ArrayList<>();
-    private ExternalAccess access; private SnapshotCall call;
+    private ExternalAccess access;
+    private SnapshotCall call;
     private final PublishedVersionCache published = PublishedVersionCache.inMemory();
     private final DefaultSnapshotProvider snapshots = new DefaultSnapshotProvider();
     private final SampleDatabase database = new SampleDatabase();
     private String manifestStore = ManifestStores.NONE;
 
     @BeforeEach
-    void define() { access = ExternalAccess.allowing("*").withStores(SqlClient.directoryStore(directory.resolve("rows"))); call = new SnapshotCall(env, access, warnings::add, Cancellation.never());
+    void define() {
+        access = ExternalAccess.allowing("*").withStores(SqlClient.directoryStore(directory.resolve("rows")));
+        call = new SnapshotCall(env, access, warnings::add, Cancellation.never());
         database.define(table(1, "t"));
         database.define(table(2, "u"));
         for (long id = 0; id < 100; id++) {
@@ -308,7 +311,8 @@ class DefaultSnapshotProviderTest {
     void cancellationStopsScan() {
         publish(at("t"), 1);
         Cancellation cancellation = new Cancellation();
-        try (SnapshotTable table = snapshots.open(new SnapshotCall(env, access, warnings::add, cancellation), at("t"), LATEST);
+        try (SnapshotTable table =
+                        snapshots.open(new SnapshotCall(env, access, warnings::add, cancellation), at("t"), LATEST);
                 SnapshotScan scan = table.scan(List.of(0), List.of())) {
             assertTrue(scan.next());
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
@@ -498,7 +502,8 @@ class DefaultSnapshotProviderTest {
                 ErrorCode.INVALID_PARAMETER_VALUE,
                 code(() -> publish(
                         new SnapshotLocation(directory.resolve("t").toString(), Map.of("no_such_option", "1")), 1)));
-        manifestStore = "unknown store"; assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, code(() -> publish(at("t"), 1)));
+        manifestStore = "unknown store";
+        assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, code(() -> publish(at("t"), 1)));
     }
 
     @Test

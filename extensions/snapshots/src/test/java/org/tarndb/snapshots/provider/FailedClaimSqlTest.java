@@ -75,10 +75,7 @@ class FailedClaimSqlTest {
 
     private Set<String> files() throws IOException {
         try (Stream<Path> all = Files.walk(root())) {
-            return all.filter(Files::isRegularFile)
-                    
-                    .map(Path::toString)
-                    .collect(Collectors.toCollection(TreeSet::new));
+            return all.filter(Files::isRegularFile).map(Path::toString).collect(Collectors.toCollection(TreeSet::new));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,13 @@ class LocationValidationSqlTest {
 
     @BeforeEach
     void open() throws SQLException {
-        client = new PublishingClient(Map.of("manifest_store.directory", "directory:" + directory.resolve("rows"), "manifest_store.unreachable", "jdbc:postgresql://localhost:1/nobody", "manifest_store.h2", "jdbc:h2:mem:too_long"));
+        client = new PublishingClient(Map.of(
+                "manifest_store.directory",
+                "directory:" + directory.resolve("rows"),
+                "manifest_store.unreachable",
+                "jdbc:postgresql://localhost:1/nobody",
+                "manifest_store.h2",
+                "jdbc:h2:mem:too_long"));
     }
 
     @AfterEach
@@ -77,7 +83,9 @@ class LocationValidationSqlTest {
     void createPublicationValidatesOptions() throws Exception {
         String to = "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("t") + "' WITH (";
         for (String store : List.of("etcd:x", "nothing", "directory:", "jdbc:tarn:mem:", "jdbc:h2:mem:")) {
-            try (PublishingClient other = new PublishingClient(Map.of("manifest_store.m", store))) { other.fails("22023", to + "manifest_store = 'm')"); }
+            try (PublishingClient other = new PublishingClient(Map.of("manifest_store.m", store))) {
+                other.fails("22023", to + "manifest_store = 'm')");
+            }
         }
         client.fails("0A000", to + "format = 'lance')");
         client.fails("0A000", to + "format = 'csv')");
@@ -106,8 +114,7 @@ class LocationValidationSqlTest {
     @Test
     void rejectsOverlongLocationBeforeWriting() throws IOException {
         String location = directory + ("/" + "x".repeat(200)).repeat(6);
-        String message = client.fails(
-                "54000", "PUBLISH TABLE t TO '" + location + "' WITH (manifest_store = 'h2')");
+        String message = client.fails("54000", "PUBLISH TABLE t TO '" + location + "' WITH (manifest_store = 'h2')");
         assertTrue(message.contains("1000"), message);
         try (Stream<Path> files = Files.walk(directory)) {
             assertEquals(List.of(), files.filter(Files::isRegularFile).toList());
@@ -117,7 +124,7 @@ class LocationValidationSqlTest {
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
     void reportsDirectoryAtManifestPath(String store) throws IOException, SQLException {
-        
+
         String to = "'" + directory.resolve("t") + "' WITH (manifest_store = '" + store + "')";
         Path version = directory.resolve("t/metadata/v2.metadata.json");
         client.publish(to);

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.provider;
 
-import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,12 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 
 /** Tests partitioning and sort orders through SQL. */
 class PublishedLayoutsSqlTest {
-    private static final SnapshotCall CALL = new SnapshotCall(Env.system(), ExternalAccess.allowing("*"), warning -> {}, Cancellation.never());
+    private static final SnapshotCall CALL =
+            new SnapshotCall(Env.system(), ExternalAccess.allowing("*"), warning -> {}, Cancellation.never());
 
     @TempDir
     Path directory;
@@ -52,8 +53,8 @@ class PublishedLayoutsSqlTest {
 
     private List<String> partitions(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (TableHandle handle =
-                TableHandle.openForRead(CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
+        try (TableHandle handle = TableHandle.openForRead(
+                CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
             Table table = new BaseTable(handle.operations(), name);
             List<String> partitions = new ArrayList<>();
             table.newScan()
@@ -67,8 +68,8 @@ class PublishedLayoutsSqlTest {
     /** Returns the names of the latest version's data files and delete files. */
     private List<String> partitionedFiles(String name) {
         SnapshotLocation location = new SnapshotLocation(directory.resolve(name).toString(), Map.of());
-        try (TableHandle handle =
-                TableHandle.openForRead(CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
+        try (TableHandle handle = TableHandle.openForRead(
+                CALL, TableLocation.ofTable(CALL.access(), location), new StoreCache(CALL.env()))) {
             List<String> files = new ArrayList<>();
             new BaseTable(handle.operations(), name).newScan().planFiles().forEach(task -> {
                 files.add(task.file().location());

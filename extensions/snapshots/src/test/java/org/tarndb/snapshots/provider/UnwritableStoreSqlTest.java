@@ -41,7 +41,7 @@ class UnwritableStoreSqlTest {
     }
 
     private String location(String manifestStore) {
-        
+
         return "'faulty-file://" + directory.resolve("t") + "' %s WITH (manifest_store = '" + manifestStore + "')";
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.publication;
 
-import org.tarndb.txn.access.ExternalAccess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -37,6 +36,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
 import org.tarndb.txn.snapshot.PublicationService.Source;
@@ -66,7 +66,9 @@ class PublicationSchedulerTest {
     private final PublicationScheduler publications = new PublicationScheduler(
             new Source(
                     "test",
-                    new UUID(0, 0), env, ExternalAccess.NONE,
+                    new UUID(0, 0),
+                    env,
+                    ExternalAccess.NONE,
                     null,
                     Path.of("tmp"),
                     0,

@@ -44,8 +44,7 @@ class PublicationSqlTest {
     }
 
     private void createPublication(String clauses) throws SQLException {
-        sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + clauses
-                + " WITH (manifest_store = 'faulty')");
+        sql.run("CREATE PUBLICATION p FOR TABLE t TO '" + uri + "' " + clauses + " WITH (manifest_store = 'faulty')");
     }
 
     private void awaitStatus(String columns, String... rows) throws Exception {

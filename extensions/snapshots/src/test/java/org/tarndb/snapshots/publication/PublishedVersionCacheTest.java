@@ -62,12 +62,15 @@ class PublishedVersionCacheTest {
         assertFalse(open(10).isUnchanged("location", 77, 1, version));
     }
 
-    @Test void replacesLeftoverTemporaryFile() throws IOException {
- Files.writeString(directory.resolve("tarn.published.tmp"), "left by a crash");
- open(10).put("location", 77, 1, version);
- assertTrue(open(10).isUnchanged("location", 77, 1, version)); }
+    @Test
+    void replacesLeftoverTemporaryFile() throws IOException {
+        Files.writeString(directory.resolve("tarn.published.tmp"), "left by a crash");
+        open(10).put("location", 77, 1, version);
+        assertTrue(open(10).isUnchanged("location", 77, 1, version));
+    }
 
- @Test void discardsCorruptedFile() throws IOException {
+    @Test
+    void discardsCorruptedFile() throws IOException {
         open(10).put("location", 77, 1, version);
         Path file = directory.resolve("tarn.published");
         byte[] bytes = Files.readAllBytes(file);

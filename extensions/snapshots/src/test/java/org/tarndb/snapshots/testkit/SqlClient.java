@@ -1,12 +1,10 @@
 package org.tarndb.snapshots.testkit;
 
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Properties;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -15,6 +13,8 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 public class SqlClient implements AutoCloseable {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final String url; private final Properties properties = new Properties();
+    private final String url;
+    private final Properties properties = new Properties();
     private final Connection connection;
     private final Statement statement;
 
@@ -33,22 +34,31 @@ public class SqlClient implements AutoCloseable {
     }
 
     /** Connects with access to all locations. */
- public SqlClient(String url) throws SQLException { this(url, Map.of()); }
+    public SqlClient(String url) throws SQLException {
+        this(url, Map.of());
+    }
 
- /** Connects with additional properties, which may override {@code allowed_locations}. */
- public SqlClient(String url, Map<String, String> extraProperties) throws SQLException { this.url = url;
- properties.setProperty("allowed_locations", "*"); properties.putAll(extraProperties);
- connection = newConnection();
+    /** Connects with additional properties, which may override {@code allowed_locations}. */
+    public SqlClient(String url, Map<String, String> extraProperties) throws SQLException {
+        this.url = url;
+        properties.setProperty("allowed_locations", "*");
+        properties.putAll(extraProperties);
+        connection = newConnection();
         statement = connection.createStatement();
     }
 
     /** Returns properties that define the manifest store "directory", and "faulty" for it with {@link FaultyStores}. */
- public static Map<String, String> directoryStore(Path path) { return Map.of("manifest_store.directory", "directory:" + path, "manifest_store.faulty", "test:directory:" + path); }
+    public static Map<String, String> directoryStore(Path path) {
+        return Map.of(
+                "manifest_store.directory", "directory:" + path, "manifest_store.faulty", "test:directory:" + path);
+    }
 
- /** Opens another connection with the same URL and properties. */
- public final Connection newConnection() throws SQLException { return DriverManager.getConnection(url, properties); }
+    /** Opens another connection with the same URL and properties. */
+    public final Connection newConnection() throws SQLException {
+        return DriverManager.getConnection(url, properties);
+    }
 
- public final String url() {
+    public final String url() {
         return url;
     }
 

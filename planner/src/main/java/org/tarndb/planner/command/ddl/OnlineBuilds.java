@@ -129,7 +129,8 @@ final class OnlineBuilds {
      *
      * @return whether the index is absent from the confirmed catalog; false if, for example, the build completed first
      */
-    static boolean cancel(IndexBuild build, String statement, SessionControl session) { session.requireWritable(statement);
+    static boolean cancel(IndexBuild build, String statement, SessionControl session) {
+        session.requireWritable(statement);
         build.cancel(statement);
         try {
             build.await(session.cancellation(), session.buildListener()::onProgress);

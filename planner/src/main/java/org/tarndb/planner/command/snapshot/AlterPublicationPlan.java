@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.snapshot;
 
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.txn.access.ExternalAccess;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -19,11 +17,13 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.Snapshots;
 
@@ -100,21 +100,25 @@ record AlterPublicationPlan(
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        
+
         session.write(scope -> scope.schema()
                 .alterPublication(
                         name,
-                        publication ->
-                                apply(publication, session.context(), scope.view().catalog())));
+                        publication -> apply(
+                                publication, session.context(), scope.view().catalog())));
         return null;
     }
 
     private PublicationDef apply(PublicationDef publication, StatementContext context, Catalog catalog) {
- List<TableDef> tables = publication.tableIds().stream().map(catalog::table).filter(Objects::nonNull).toList();
- ExternalAccess access = context.externalAccess();
- if (action != AlterPublication.Action.PAUSE) {
- // The other actions make the publication write or delete files.
- Snapshots.provider().authorize(access, tables, SnapshotLocation.of(publication)); }
+        List<TableDef> tables = publication.tableIds().stream()
+                .map(catalog::table)
+                .filter(Objects::nonNull)
+                .toList();
+        ExternalAccess access = context.externalAccess();
+        if (action != AlterPublication.Action.PAUSE) {
+            // The other actions make the publication write or delete files.
+            Snapshots.provider().authorize(access, tables, SnapshotLocation.of(publication));
+        }
         return switch (action) {
             case PAUSE -> publication.withPaused(true);
             case RESUME -> publication.withPaused(false);
@@ -168,7 +172,8 @@ record AlterPublicationPlan(
         }
 
         /** Applies the changes and has the snapshot provider validate the resulting layout. */
-        static PublicationDef apply(List<LayoutChange> changes, PublicationDef publication, List<TableDef> tables, ExternalAccess access) {
+        static PublicationDef apply(
+                List<LayoutChange> changes, PublicationDef publication, List<TableDef> tables, ExternalAccess access) {
             if (changes.isEmpty()) {
                 return publication;
             }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.snapshot;
 
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -49,7 +51,6 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.snapshot.VersionSelector;
-import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 /** Planner for the statements that manage table snapshots and publications. Stateless and thread-safe. */
 public final class SnapshotCommandPlanner {
@@ -281,7 +282,7 @@ public final class SnapshotCommandPlanner {
                 List<TableDef> published =
                         resolveTables(node.tables(), new NameResolver(catalog, session.searchPath()), location);
                 provider.check(session.context().externalAccess(), published, location);
- authorizeBackgroundRuns(session, published, location);
+                authorizeBackgroundRuns(session, published, location);
                 if (versions != null || age != null) {
                     provider.checkExpirable(location);
                 }
@@ -306,7 +307,8 @@ public final class SnapshotCommandPlanner {
      */
     private static CommandPlan dropPublication(DropPublication node) {
         String name = node.name().text();
-        return Command.of("DROP PUBLICATION", session -> { session.requireWritable("DROP PUBLICATION");
+        return Command.of("DROP PUBLICATION", session -> {
+            session.requireWritable("DROP PUBLICATION");
             Catalog catalog = session.view().catalog();
             PublicationDef publication = catalog.publications().get(name);
             if (publication != null && !node.force()) {
@@ -320,11 +322,16 @@ public final class SnapshotCommandPlanner {
         });
     }
 
-    private static void authorizeBackgroundRuns(SessionControl session, List<TableDef> tables, SnapshotLocation location) {
- try { Snapshots.provider().authorize(session.database().externalAccess(), tables, location); } catch (TarnException e) {
- throw e.withDetail("Publications run with the properties of the connection that opened the database."); } }
+    private static void authorizeBackgroundRuns(
+            SessionControl session, List<TableDef> tables, SnapshotLocation location) {
+        try {
+            Snapshots.provider().authorize(session.database().externalAccess(), tables, location);
+        } catch (TarnException e) {
+            throw e.withDetail("Publications run with the properties of the connection that opened the database.");
+        }
+    }
 
- private static void finishPendingCommits(
+    private static void finishPendingCommits(
             String name, SessionControl session, PublicationDef publication, Catalog catalog) {
         List<TableDef> tables = publication.tableIds().stream()
                 .map(catalog::table)
@@ -337,8 +344,10 @@ public final class SnapshotCommandPlanner {
             if (session.cancellation().isCancelled()) {
                 throw e;
             }
-            if (e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) { throw e.withDetail("Only DROP PUBLICATION ... FORCE works without access to the publication's stores."); }
- throw e.wrap(e.code(), "could not drop publication \"" + name + "\": " + e.primaryMessage())
+            if (e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) {
+                throw e.withDetail("Only DROP PUBLICATION ... FORCE works without access to the publication's stores.");
+            }
+            throw e.wrap(e.code(), "could not drop publication \"" + name + "\": " + e.primaryMessage())
                     .withHint("Retry when the manifest store is available, or use DROP PUBLICATION " + name
                             + " FORCE, which may leave entries in the store.");
         }

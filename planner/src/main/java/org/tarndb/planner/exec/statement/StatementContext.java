@@ -221,10 +221,13 @@ public final class StatementContext implements EvaluationContext, VersionResolve
 
     /** Returns whether the execution has open table snapshots that {@link #close} must release. */
     public boolean holdsSnapshots() {
-        return snapshots != null; }
+        return snapshots != null;
+    }
 
- /** Returns the table snapshots that this execution has opened so far. */
- public List<SnapshotSource> snapshotSources() { return snapshots == null ? List.of() : List.copyOf(snapshots.tables.keySet()); }
+    /** Returns the table snapshots that this execution has opened so far. */
+    public List<SnapshotSource> snapshotSources() {
+        return snapshots == null ? List.of() : List.copyOf(snapshots.tables.keySet());
+    }
 
     /** Closes the table snapshots opened by this execution. Idempotent. */
     public void close() {

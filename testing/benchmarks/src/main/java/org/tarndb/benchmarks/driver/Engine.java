@@ -44,7 +44,10 @@ enum Engine {
         String name = String.valueOf(directory.getFileName());
         return switch (this) {
             case TARN, TARN_BLOCKING ->
-                new Target(label, "jdbc:tarn:" + (onDisk ? file : "mem:" + name) + ";lock_timeout=600s;allowed_locations=*", this == TARN);
+                new Target(
+                        label,
+                        "jdbc:tarn:" + (onDisk ? file : "mem:" + name) + ";lock_timeout=600s;allowed_locations=*",
+                        this == TARN);
             case H2 ->
                 new Target(
                         label,
