@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.function.format.DateTimeTemplate;
 import org.tarndb.planner.function.format.NumberTemplate;
 import org.tarndb.storage.error.ErrorCode;
@@ -137,7 +138,7 @@ final class FormattingFunctions implements FunctionLibrary {
 
     private static String quoteIdentifier(String name) {
         ResultSize.check(2L * name.length());
-        return name.matches("[a-z_][a-z0-9_]*") ? name : '"' + name.replace("\"", "\"\"") + '"';
+        return Identifiers.quote(name);
     }
 
     private static String quoteLiteral(String text) {
