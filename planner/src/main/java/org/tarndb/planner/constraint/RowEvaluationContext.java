@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
@@ -20,7 +20,7 @@ public enum RowEvaluationContext implements EvaluationContext {
     INSTANCE;
 
     private static final SessionInfo NO_SESSION =
-            new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, TransactionInfo.NONE);
+            new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneOffset.UTC, SessionServices.NONE);
 
     @Override
     public Parameters parameters() {

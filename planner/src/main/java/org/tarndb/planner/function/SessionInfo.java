@@ -4,13 +4,12 @@ import java.time.ZoneId;
 import org.tarndb.storage.catalog.SearchPath;
 
 /** The session state that SQL functions can read. */
-public record SessionInfo(
-        String user, SearchPath searchPath, String catalog, ZoneId zone, TransactionInfo transactions) {
+public record SessionInfo(String user, SearchPath searchPath, String catalog, ZoneId zone, SessionServices services) {
     public SessionInfo withSearchPath(SearchPath newPath) {
-        return new SessionInfo(user, newPath, catalog, zone, transactions);
+        return new SessionInfo(user, newPath, catalog, zone, services);
     }
 
     public SessionInfo withZone(ZoneId newZone) {
-        return new SessionInfo(user, searchPath, catalog, newZone, transactions);
+        return new SessionInfo(user, searchPath, catalog, newZone, services);
     }
 }

@@ -140,13 +140,13 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar(
                         "tarn_transaction_id() -> text",
                         "ID of the current transaction, if there is one.",
-                        a -> services(a).currentId())
+                        a -> services(a).transactionId())
                 .mayReturnNull()
                 .stable();
         d.scalar(
                         "tarn_transaction_status(id text) -> text",
                         "[Outcome of a transaction](../guide/synchronous-commit.md).",
-                        a -> services(a).status(a.text(0)))
+                        a -> services(a).transactionStatus(a.text(0)))
                 .volatileResult();
     }
 
@@ -173,8 +173,8 @@ final class SystemFunctions implements FunctionLibrary {
         return IntStream.range(0, a.count()).filter(a::isNull).count();
     }
 
-    static TransactionInfo services(Arguments a) {
-        return a.context().session().transactions();
+    static SessionServices services(Arguments a) {
+        return a.context().session().services();
     }
 
     private static long now(Arguments a) {

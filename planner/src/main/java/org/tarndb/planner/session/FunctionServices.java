@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.SessionCatalog;
-import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
-final class FunctionServices implements TransactionInfo {
+final class FunctionServices implements SessionServices {
     private final DefaultSession session;
     private final SessionCatalog catalog;
     private @Nullable Random random;
@@ -29,12 +29,12 @@ final class FunctionServices implements TransactionInfo {
     }
 
     @Override
-    public @Nullable String currentId() {
+    public @Nullable String transactionId() {
         return session.transaction().currentId();
     }
 
     @Override
-    public String status(String id) {
+    public String transactionStatus(String id) {
         return session.transaction().status(id);
     }
 

@@ -26,7 +26,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.session.DefaultSession;
 import org.tarndb.planner.session.SqlEngine;
@@ -116,7 +116,7 @@ final class PlannerFixture implements AutoCloseable {
                 Cancellation.never(),
                 Instant.parse("2024-02-29T12:00:00Z"),
                 MemoryBudget.ofDefault(),
-                new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
                 VersionResolver.CURRENT);
         List<List<@Nullable Object>> result = new ArrayList<>();

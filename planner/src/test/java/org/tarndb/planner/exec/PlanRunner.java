@@ -10,7 +10,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
@@ -56,7 +56,7 @@ public final class PlanRunner {
                 cancellation,
                 Instant.EPOCH,
                 new MemoryBudget(memoryBytes),
-                new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, TransactionInfo.NONE),
+                new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 new Random(1)::nextLong,
                 VersionResolver.CURRENT);
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.planner.function.TransactionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Entropy;
 
@@ -39,7 +39,7 @@ final class TestContext implements EvaluationContext {
 
     @Override
     public SessionInfo session() {
-        return new SessionInfo("ALICE", SearchPath.DEFAULT, "TEST", ZONE, TransactionInfo.NONE);
+        return new SessionInfo("ALICE", SearchPath.DEFAULT, "TEST", ZONE, SessionServices.NONE);
     }
 
     @Override

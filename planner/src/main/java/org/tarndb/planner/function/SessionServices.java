@@ -11,11 +11,11 @@ import org.tarndb.storage.error.TarnException;
  * The services that a session offers to SQL functions. They must be called on the session's thread. The default
  * implementations apply to expressions that are evaluated without a session.
  */
-public interface TransactionInfo {
-    TransactionInfo NONE = new TransactionInfo() {};
+public interface SessionServices {
+    SessionServices NONE = new SessionServices() {};
 
     /** Returns the current transaction ID, or null for an auto-commit query, which runs without a transaction. */
-    default @Nullable String currentId() {
+    default @Nullable String transactionId() {
         return null;
     }
 
@@ -24,7 +24,7 @@ public interface TransactionInfo {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the ID is malformed
      */
-    default String status(String id) {
+    default String transactionStatus(String id) {
         return "unknown";
     }
 
