@@ -1,0 +1,60 @@
+package org.tarndb.packaging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Unpacks the command-line archive and runs it without the JDK's development modules. */
+class ArchiveIT {
+    private static final String VERSION = System.getProperty("tarn.version");
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void runsShellAndToolsFromUnpackedArchive() throws Exception {
+        unpack();
+        assertEquals("tarn " + VERSION + "\n", tarn("--version"));
+        String location = "'" + directory.resolve("published") + "'";
+        tarn("shell", "db", "-c", "CREATE TABLE t (n INT); INSERT INTO t VALUES (1), (2); PUBLISH TABLE t TO " + location);
+        assertEquals("total\n3\n", tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
+        assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
+        tarn("check", "db");
+    }
+
+    private void unpack() throws Exception {
+        Path archive = Path.of("target", "tarn-" + VERSION + "-bin.zip");
+        try (FileSystem zip = FileSystems.newFileSystem(archive, Map.of("enablePosixFileAttributes", true));
+                Stream<Path> entries = Files.walk(zip.getPath("tarn-" + VERSION))) {
+            for (Path entry : entries.toList()) {
+                Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(entry);
+                Files.setPosixFilePermissions(Files.copy(entry, directory.resolve(entry.toString())), permissions);
+            }
+        }
+    }
+
+    /** Runs the command, checks that it succeeds, and returns its standard output and error. */
+    private String tarn(String... arguments) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(directory + "/tarn-" + VERSION + "/bin/tarn");
+        builder.command().addAll(List.of(arguments));
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("TARN_JAVA_OPTS", "--limit-modules=java.se,jdk.management,jdk.unsupported");
+        Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
+    }
+}
