@@ -72,6 +72,7 @@
               <excludes>
                 <exclude>META-INF/services/java.sql.Driver</exclude>
                 <exclude>codegen/**</exclude>
+                <exclude>org/apache/calcite/sql/parser/impl/SqlParserImplTokenManager*</exclude>
                 <exclude>org/apache/calcite/avatica/proto/**</exclude>
                 <exclude>org/apache/calcite/avatica/remote/Service*</exclude>
                 <exclude>*.proto</exclude>
@@ -84,10 +85,20 @@
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/maven/**</exclude>
                 <exclude>assets/**</exclude>
+                <!-- Used only by Calcite's JSON models and remote protocol. -->
+                <exclude>com/fasterxml/jackson/databind/**</exclude>
+                <exclude>META-INF/services/*.ObjectCodec</exclude>
+                <exclude>META-INF/proguard/**</exclude>
+                <exclude>META-INF/*.SF</exclude>
+                <exclude>META-INF/*.DSA</exclude>
               </excludes>
             </filter>
           </filters>
           <relocations>
+            <relocation>
+              <pattern>ch.obermuhlner.</pattern>
+              <shadedPattern>org.tarndb.shaded.ch.obermuhlner.</shadedPattern>
+            </relocation>
             <relocation>
               <pattern>com.fasterxml.</pattern>
               <shadedPattern>org.tarndb.shaded.com.fasterxml.</shadedPattern>

@@ -28,8 +28,14 @@ class ArchiveIT {
         unpack();
         assertEquals("tarn " + VERSION + "\n", tarn("--version"));
         String location = "'" + directory.resolve("published") + "'";
-        tarn("shell", "db", "-c", "CREATE TABLE t (n INT); INSERT INTO t VALUES (1), (2); PUBLISH TABLE t TO " + location);
-        assertEquals("total\n3\n", tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
+        tarn(
+                "shell",
+                "db",
+                "-c",
+                "CREATE TABLE t (n INT); INSERT INTO t VALUES (1), (2); PUBLISH TABLE t TO " + location);
+        assertEquals(
+                "total\n3\n",
+                tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
         assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
         tarn("check", "db");
     }
@@ -51,7 +57,8 @@ class ArchiveIT {
         builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("TARN_JAVA_OPTS", "--limit-modules=java.se,jdk.management,jdk.unsupported");
-        Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
+        Process process =
+                builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, process.waitFor(), output);

@@ -18,10 +18,16 @@ class ShadedJarIT {
     @Test
     void containsOnlyClassesUnderTarnPackage() throws Exception {
         Class<?> driver = DriverManager.getDriver("jdbc:tarn:mem:").getClass();
-        File file = new File(driver.getProtectionDomain().getCodeSource().getLocation().toURI());
+        File file = new File(
+                driver.getProtectionDomain().getCodeSource().getLocation().toURI());
         assertTrue(file.getName().startsWith("tarn-jdbc-all"), file.getName());
         try (ZipFile jar = new ZipFile(file)) {
-            assertEquals(List.of(), jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class") && !name.startsWith("org/tarndb/")).toList());
+            assertEquals(
+                    List.of(),
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.endsWith(".class") && !name.startsWith("org/tarndb/"))
+                            .toList());
         }
     }
 
@@ -29,10 +35,14 @@ class ShadedJarIT {
     void plansQueryWithoutOtherJarsAndRegistersOnlyTarnDriver() throws Exception {
         assertThrows(ClassNotFoundException.class, () -> Class.forName("org.apache.calcite.rel.RelNode"));
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
-                ResultSet rows = connection.createStatement().executeQuery("SELECT sum(x * y) FROM (VALUES (1), (2)) a(x), (VALUES (10)) b(y)")) {
+                ResultSet rows = connection
+                        .createStatement()
+                        .executeQuery("SELECT sum(x * y) FROM (VALUES (1), (2)) a(x), (VALUES (10)) b(y)")) {
             assertTrue(rows.next());
             assertEquals(30, rows.getInt(1));
         }
-        assertEquals(List.of(DriverManager.getDriver("jdbc:tarn:mem:")), DriverManager.drivers().toList());
+        assertEquals(
+                List.of(DriverManager.getDriver("jdbc:tarn:mem:")),
+                DriverManager.drivers().toList());
     }
 }

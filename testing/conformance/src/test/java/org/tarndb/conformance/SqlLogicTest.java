@@ -37,7 +37,7 @@ class SqlLogicTest {
                 "index/in/10/slt_good_0",
                 "index/orderby/10/slt_good_0",
                 "index/random/10/slt_good_0",
-                "index/view/10/slt_good_0",
+                "index/view/10/slt_good_1",
                 "random/aggregates/slt_good_0",
                 "random/expr/slt_good_0",
                 "random/groupby/slt_good_0",
