@@ -316,3 +316,49 @@ DROP INDEX qi;
 CREATE INDEX qi ON q (id);
 SELECT obj_description('q'::regclass), obj_description('qi'::regclass);
 --> NULL|NULL
+
+-- Foreign keys between different types
+CREATE TABLE keys (c char(3) PRIMARY KEY, v varchar(5) UNIQUE, n numeric(4,1) UNIQUE);
+CREATE TABLE refs (v text REFERENCES keys ON UPDATE CASCADE, c char(4) REFERENCES keys (v), i int REFERENCES keys (n), n numeric REFERENCES keys (n));
+INSERT INTO keys VALUES ('a', 'x', 1), ('b', 'y', 1.2), ('c', 'z', 3), ('d', 'w', 4.5), ('e', 'v', 0.9);
+--> COUNT 5
+INSERT INTO refs VALUES ('b', 'z', 1, 4.500);
+--> COUNT 1
+INSERT INTO refs (v) VALUES ('a  b');
+--> ERROR 23503
+INSERT INTO refs (c) VALUES ('q');
+--> ERROR 23503
+INSERT INTO refs (i) VALUES (100000);
+--> ERROR 23503
+INSERT INTO refs (n) VALUES (1.21);
+--> ERROR 23503
+DELETE FROM keys WHERE c = 'a';
+--> ERROR 23503
+DELETE FROM keys WHERE c = 'b';
+--> ERROR 23503
+DELETE FROM keys WHERE c = 'c';
+--> ERROR 23503
+DELETE FROM keys WHERE c = 'd';
+--> ERROR 23503
+DELETE FROM keys WHERE c = 'e';
+--> COUNT 1
+UPDATE keys SET c = 'bb' WHERE c = 'b';
+--> COUNT 1
+SELECT * FROM refs;
+--> bb|'z   '|1|4.500
+
+-- Clauses that tools generate
+CREATE EXTENSION IF NOT EXISTS plpgsql WITH SCHEMA pg_catalog;
+CREATE TABLE tool (a int PRIMARY KEY) WITH (OIDS = FALSE) TABLESPACE pg_default;
+CREATE INDEX ON tool USING btree (a ASC NULLS LAST) TABLESPACE pg_default;
+BEGIN;
+ALTER TABLE tool ADD CONSTRAINT self FOREIGN KEY (a) REFERENCES tool (a) MATCH SIMPLE NOT VALID;
+END;
+ALTER TABLE tool VALIDATE CONSTRAINT self, SET (fillfactor = 80);
+ALTER TABLE tool VALIDATE CONSTRAINT other;
+--> ERROR 42704
+ALTER TABLE tool_pkey RENAME TO tool_key;
+SET LOCAL search_path = '';
+SELECT * FROM tool;
+DROP TABLE nowhere.tool;
+--> ERROR 3F000

@@ -3,12 +3,16 @@ parser grammar Ddl;
 
 createTable
     : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName LPAREN tableElement (COMMA tableElement)* RPAREN
-        (WITH optionList | WITHOUT OIDS)? onCommit?
+        (WITH optionList | WITHOUT OIDS)? onCommit? tablespace?
     ;
 
 createTableAs
     : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName identifierList? onCommit? AS query
         (WITH NO? DATA)?
+    ;
+
+tablespace
+    : TABLESPACE identifier
     ;
 
 temporary
@@ -82,7 +86,7 @@ columnConstraint
     ;
 
 tableConstraint
-    : (CONSTRAINT identifier)? constraintBody
+    : (CONSTRAINT identifier)? constraintBody (NOT VALID)?
     ;
 
 constraintBody
@@ -177,6 +181,7 @@ alterTableAction
     | ALTER COLUMN? identifier identityChange+                    # alterIdentity
     | ALTER COLUMN? identifier DROP (IDENTITY | EXPRESSION) ifExists? # dropGeneration
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
+    | VALIDATE CONSTRAINT identifier                              # validateConstraint
     | SET optionList                                              # setOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
@@ -188,6 +193,7 @@ createIndex
         (INCLUDE identifierList)?
         nullsDistinct?
         (WITH optionList WHERE where=expression (ONLINE NOWAIT?)?
+        | (WITH optionList)? tablespace (WHERE where=expression)?
         | (WHERE where=expression)? ((ONLINE NOWAIT?)? (WITH optionList)? | WITH optionList ONLINE NOWAIT?))
     ;
 
@@ -218,6 +224,12 @@ alterIndexOptions
 
 reindex
     : REINDEX (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
+    ;
+
+// pg_dump follows each CREATE EXTENSION with a comment.
+createExtension
+    : CREATE EXTENSION ifNotExists? name=identifier WITH? (SCHEMA identifier)? CASCADE?
+    | COMMENT ON EXTENSION name=identifier IS (STRING | NULL_)
     ;
 
 createSchema

@@ -25,11 +25,11 @@ isolationLevel
     ;
 
 commit
-    : COMMIT (WORK | TRANSACTION)?
+    : (COMMIT | END) (WORK | TRANSACTION)?
     ;
 
 rollback
-    : ROLLBACK (WORK | TRANSACTION)? (TO SAVEPOINT? identifier)?
+    : (ROLLBACK | ABORT) (WORK | TRANSACTION)? (TO SAVEPOINT? identifier)?
     ;
 
 savepoint

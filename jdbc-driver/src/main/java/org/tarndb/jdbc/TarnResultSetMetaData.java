@@ -113,8 +113,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public boolean isAutoIncrement(int column) throws SQLException {
-        column(column);
-        return false;
+        return column(column).autoIncrement();
     }
 
     @Override

@@ -41,9 +41,12 @@ final class UnsupportedFeatures {
     private static final List<Feature> CLAUSES = List.of(
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
+            new Feature("TABLE \\S+ (\\. \\S+ )?\\( \\)", "a table without columns"),
+            new Feature("(,|ADD|CONSTRAINT \\S+) NOT NULL \\w+", "NOT NULL as a table constraint"),
+            new Feature("(WITH|RESET) \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $2 in this clause"),
+            new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
             new Feature("[(,] LIKE", "CREATE TABLE ... LIKE"),
-            new Feature(
-                    "(NOT VALID|NOT ENFORCED|VALIDATE CONSTRAINT|ALTER CONSTRAINT|USING INDEX|AUTHORIZATION)", "$1"),
+            new Feature("(NOT ENFORCED|SET NAMES|USING HEAP|ALTER CONSTRAINT|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:STATISTICS|STORAGE|COMPRESSION|LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
             new Feature("WITH (LOCAL |CASCADED )?CHECK OPTION", "WITH CHECK OPTION"),
             new Feature("WITH \\( (SECURITY_\\w+|CHECK_OPTION)", "view option $1"),

@@ -38,6 +38,7 @@ statement
     | alterIndexOptions
     | reindex
     | createSchema
+    | createExtension
     | truncate
     | startTransaction
     | commit

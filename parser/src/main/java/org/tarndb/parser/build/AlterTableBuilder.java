@@ -139,9 +139,14 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     }
 
     @Override
+    public AlterTableAction visitValidateConstraint(TarnParser.ValidateConstraintContext context) {
+        return new AlterTableAction.ValidateConstraint(name(context.identifier()), source.position(context));
+    }
+
+    @Override
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
         return new AlterTableAction.SetOptions(
-                builders.statements.options(context.optionList()), source.position(context));
+                builders.ddl.storageOptions(context.optionList()), source.position(context));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
@@ -54,6 +55,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateTable(TarnParser.CreateTableContext context) {
+        requireDefault(context.tablespace());
         List<ColumnDefinition> columns = new ArrayList<>();
         List<TableConstraint> constraints = new ArrayList<>();
         for (TarnParser.TableElementContext element : context.tableElement()) {
@@ -74,8 +76,15 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 source.position(context));
     }
 
+    private void requireDefault(TarnParser.@Nullable TablespaceContext context) {
+        if (context != null
+                && !builders.names.identifier(context.identifier()).text().equals("pg_default")) {
+            throw source.unsupported(context, "TABLESPACE");
+        }
+    }
+
     /** Omits the options that only tune PostgreSQL's storage. */
-    private List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
+    List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
         return builders.statements.options(context).stream()
                 .filter(option -> !option.name().text().matches("fillfactor|deduplicate_items|autovacuum_.*"))
                 .filter(option -> !(option.name().text().equals("oids")
@@ -186,6 +195,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCreateIndex(TarnParser.CreateIndexContext context) {
+        requireDefault(context.tablespace());
         Identifier method = builders.names.optional(context.method);
         if (method != null && !INDEX_METHODS.contains(method.text())) {
             throw source.unsupported(context.method, "index method \"" + method + "\"");
@@ -218,6 +228,11 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.DESC() != null,
                 nulls,
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateExtension(TarnParser.CreateExtensionContext context) {
+        return new CreateExtension(builders.names.identifier(context.name), source.position(context));
     }
 
     @Override

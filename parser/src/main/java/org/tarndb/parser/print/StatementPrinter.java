@@ -24,6 +24,7 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateSchema;
@@ -204,6 +205,11 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     }
 
     @Override
+    public SqlBuffer visitCreateExtension(CreateExtension node) {
+        return out.add("CREATE EXTENSION ").name(node.name());
+    }
+
+    @Override
     public SqlBuffer visitCreateSequence(CreateSequence node) {
         out.add("CREATE ")
                 .addIf(node.temporary(), "TEMPORARY ")
@@ -271,6 +277,9 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         if (action instanceof AlterTableAction.DropConstraint drop) {
             out.add("DROP CONSTRAINT ").addIf(drop.ifExists(), "IF EXISTS ").name(drop.name());
             return behavior(out, drop.behavior());
+        }
+        if (action instanceof AlterTableAction.ValidateConstraint validate) {
+            return out.add("VALIDATE CONSTRAINT ").name(validate.name());
         }
         if (action instanceof AlterTableAction.SetOptions set) {
             return options("SET ", set.options());

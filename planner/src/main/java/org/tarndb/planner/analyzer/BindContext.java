@@ -37,6 +37,9 @@ public final class BindContext {
     private static final Set<String> STATEFUL_FUNCTIONS =
             Set.of("nextval", "currval", "lastval", "setval", "pg_get_sequence_data", "set_config", "setseed");
 
+    /** The functions that pg_dump qualifies with the schema of their extension. */
+    private static final Set<String> EXTENSION_FUNCTIONS = Set.of("uuid_generate_v4", "gen_random_uuid");
+
     private final ParameterTypes parameters;
     private final boolean allowsParameters;
     private final Cancellation cancellation;
@@ -149,6 +152,9 @@ public final class BindContext {
 
     /** Returns the registry name of a function. No schema other than {@code pg_catalog} contains functions. */
     public String functionName(FunctionCall call) {
+        if (EXTENSION_FUNCTIONS.contains(call.name().last().text())) {
+            return call.name().last().text();
+        }
         QualifiedName schema = call.name().qualifier();
         if (schema != null) {
             names.requireSchema(schema.last().text());

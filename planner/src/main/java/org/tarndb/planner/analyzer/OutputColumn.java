@@ -43,12 +43,20 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         column.table() == null ? label : column.name(),
                         column.type(),
                         column.nullable(),
-                        column.table()));
+                        column.table(),
+                        column.autoIncrement()));
     }
 
     /** Returns a column with the same name and origin that is computed by another expression. */
     public OutputColumn withExpr(Expr value) {
         return new OutputColumn(
-                value, new ResultColumn(label(), column.name(), value.type(), value.nullable(), column.table()));
+                value,
+                new ResultColumn(
+                        label(),
+                        column.name(),
+                        value.type(),
+                        value.nullable(),
+                        column.table(),
+                        column.autoIncrement()));
     }
 }

@@ -102,8 +102,13 @@ public final class RowScope implements Scope {
 
     public static List<ResultColumn> columnsOf(TableDef table) {
         return table.columns().stream()
-                .map(column ->
-                        new ResultColumn(column.name(), column.name(), column.type(), column.nullable(), table.name()))
+                .map(column -> new ResultColumn(
+                        column.name(),
+                        column.name(),
+                        column.type(),
+                        column.nullable(),
+                        table.name(),
+                        column.isAutoIncrement()))
                 .toList();
     }
 

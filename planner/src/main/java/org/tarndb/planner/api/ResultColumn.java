@@ -16,7 +16,12 @@ public record ResultColumn(
         String name,
         SqlType type,
         boolean nullable,
-        @Nullable TableName table) {
+        @Nullable TableName table,
+        boolean autoIncrement) {
+    /** Creates a column whose values do not come from a sequence. */
+    public ResultColumn(String label, String name, SqlType type, boolean nullable, @Nullable TableName table) {
+        this(label, name, type, nullable, table, false);
+    }
     /** Returns a nullable column that does not come from a table. */
     public static ResultColumn of(String label, SqlType type) {
         return new ResultColumn(label, label, type, true, null);

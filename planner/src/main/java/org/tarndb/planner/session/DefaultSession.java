@@ -126,9 +126,7 @@ public final class DefaultSession implements Session {
         cancellation.throwIfCancelled();
         DefaultPreparedSql prepared = requireOwned(statement);
         try {
-            if (transaction.commitsEachStatement()) {
-                settings.endTransaction(true); // Ends a SET LOCAL of the previous statement.
-            }
+
             prepared.followSearchPath(cancellation);
             requireParameters(prepared.planned().plan(), parameters);
             long limitNanos = limitNanos(timeoutNanos);
@@ -185,6 +183,9 @@ public final class DefaultSession implements Session {
             result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
             running = null;
+            if (transaction.commitsEachStatement()) {
+                settings.endTransaction(result != null);
+            }
             if (result == null || result.rows() == null) {
                 context.close();
             }

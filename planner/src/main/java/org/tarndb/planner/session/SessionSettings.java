@@ -120,6 +120,7 @@ final class SessionSettings {
         defineStored("intervalstyle", "postgres", "postgres");
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
         defineStored("row_security", "on", BOOLEAN);
+        defineStored("session_replication_role", "origin", "origin");
         defineStored("standard_conforming_strings", "on", "on|true");
         defineStored("synchronous_commit", "on", BOOLEAN + "|local");
         defineStored("transaction_timeout", "0", "0");

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -249,7 +249,7 @@ public final class TableCheck {
         private final TableDef table;
         private final ForeignKeyDef key;
         private final TableDef referenced;
-        private final KeyCodec codec;
+        private final ReferenceCodec codec;
         /** The referenced table's row tree, or the tree of the referenced unique index. */
         private final Tree<byte[]> keys;
 
@@ -259,11 +259,7 @@ public final class TableCheck {
             this.key = key;
             this.referenced = referenced;
             this.keys = keys;
-            List<KeyPart> parts = new ArrayList<>();
-            for (int i = 0; i < referencedCodec.parts(); i++) {
-                parts.add(referencedCodec.part(i));
-            }
-            this.codec = KeyCodec.of(parts, key.columns());
+            this.codec = new ReferenceCodec(table, key, referencedCodec);
         }
 
         static CheckResult check(
@@ -298,24 +294,19 @@ public final class TableCheck {
                 if (count % ROWS_BETWEEN_CHECKS == 0) {
                     cancellation.throwIfCancelled();
                 }
-                byte[] referencedKey = referencedKey(cursor.value());
-                if (referencedKey != null) {
+                if (table.layout().isWellFormed(cursor.value()) && !codec.hasNull(cursor.value())) {
                     references++;
-                    if (!keys.cursor(KeyRange.prefix(referencedKey)).next()) {
-                        problems.add("key " + IndexEntries.describe(table, codec, referencedKey) + " of row "
+                    byte[] referencedKey = codec.keyOf(cursor.value());
+                    if (referencedKey == null
+                            || !keys.cursor(KeyRange.prefix(referencedKey)).next()) {
+                        problems.add((referencedKey == null ? "key" : "key " + codec.describe(referencedKey))
+                                + " of row "
                                 + table.describeKey(cursor.key()) + " is not present in table \"" + referenced.name()
                                 + "\"");
                     }
                 }
             }
             return problems.result(key.name(), references, "foreign key");
-        }
-
-        /** Returns null if the key contains a NULL or the row is malformed. The row check reports malformed rows. */
-        private byte @Nullable [] referencedKey(byte[] row) {
-            return !table.layout().isWellFormed(row) || codec.hasNull(table.layout(), row)
-                    ? null
-                    : codec.keyOf(table.layout(), row);
         }
     }
 }

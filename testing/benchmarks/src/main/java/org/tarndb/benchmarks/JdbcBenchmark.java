@@ -38,6 +38,7 @@ public class JdbcBenchmark {
         private Connection connection;
         private PreparedStatement select;
         private PreparedStatement insert;
+        private PreparedStatement insertIdentity;
         private PreparedStatement update;
 
         @Setup(Level.Trial)
@@ -45,6 +46,7 @@ public class JdbcBenchmark {
             connection = database.connect();
             select = connection.prepareStatement("SELECT name, amount FROM item WHERE id = ?");
             insert = connection.prepareStatement("INSERT INTO item VALUES (?, ?, ?)");
+            insertIdentity = connection.prepareStatement("INSERT INTO item (name, amount) VALUES (?, ?)");
             update = connection.prepareStatement("UPDATE item SET amount = ? WHERE id = ?");
         }
 
@@ -71,6 +73,13 @@ public class JdbcBenchmark {
         session.insert.setString(2, "a new item");
         session.insert.setInt(3, 7);
         return session.insert.executeUpdate();
+    }
+
+    @Benchmark
+    public int insertIdentity(Session session) throws SQLException {
+        session.insertIdentity.setString(1, "a new item");
+        session.insertIdentity.setInt(2, 7);
+        return session.insertIdentity.executeUpdate();
     }
 
     @Benchmark

@@ -1,7 +1,5 @@
 package org.tarndb.txn.constraint;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -9,9 +7,9 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -28,8 +26,7 @@ final class ForeignKeyMapping {
     private final TableDef referenced;
     private final @Nullable IndexEntries referencedIndex;
     private final KeyCodec referencedCodec;
-    /** Encodes the referencing columns in the format of the referenced key. */
-    private final KeyCodec referencingCodec;
+    private final ReferenceCodec referencingCodec;
 
     private final @Nullable IndexEntries supportingIndex;
     private final KeyCodec supportingCodec;
@@ -40,11 +37,7 @@ final class ForeignKeyMapping {
         this.referenced = referenced;
         this.referencedIndex = index(referenced, key.referencedIndexId());
         this.referencedCodec = referencedIndex == null ? referenced.keyCodec() : referencedIndex.codec();
-        List<KeyPart> parts = new ArrayList<>();
-        for (int i = 0; i < referencedCodec.parts(); i++) {
-            parts.add(referencedCodec.part(i));
-        }
-        this.referencingCodec = KeyCodec.of(parts, key.columns());
+        this.referencingCodec = new ReferenceCodec(referencing, key, referencedCodec);
         this.supportingIndex = index(referencing, key.supportingIndexId());
         this.supportingCodec = supportingIndex == null ? referencing.keyCodec() : supportingIndex.codec();
     }
@@ -82,27 +75,14 @@ final class ForeignKeyMapping {
 
     /** Returns the key that a row references, or null if any of the columns is NULL (MATCH SIMPLE). */
     byte @Nullable [] referencedBy(byte[] referencingRow) {
-        if (referencingCodec.hasNull(referencing.layout(), referencingRow)) {
+        if (referencingCodec.hasNull(referencingRow)) {
             return null;
         }
-        requireInRange(referencingRow);
-        return referencingCodec.keyOf(referencing.layout(), referencingRow);
-    }
-
-    /** Rejects an integer that is too large for the referenced column, and so cannot be encoded as its key. */
-    private void requireInRange(byte[] referencingRow) {
-        for (int i = 0; i < referencedCodec.parts(); i++) {
-            int column = key.columns().get(i);
-            SqlType type = referencedType(i);
-            if (type.kind().isInteger()
-                    && referencing.layout().type(column).kind() != type.kind()
-                    && referencing.layout().get(referencingRow, column) instanceof Long value
-                    && !fits(value, type)) {
-                throw insertError()
-                        .withDetail("Value " + value + " is out of range for the key of table \"" + referenced.name()
-                                + "\".");
-            }
+        byte[] referencedKey = referencingCodec.keyOf(referencingRow);
+        if (referencedKey == null) {
+            throw insertError().withDetail("The value does not fit the key of table \"" + referenced.name() + "\".");
         }
+        return referencedKey;
     }
 
     /** Returns the key of a referenced row, or null if any key column is NULL. */
@@ -130,24 +110,14 @@ final class ForeignKeyMapping {
         @Nullable Object[] prefix = new @Nullable Object[key.columns().size()];
         for (int i = 0; i < prefix.length; i++) {
             int column = supportingCodec.column(i);
-            Object value = values[key.columns().indexOf(column)];
-            if (value == null || !fits(value, referencing.layout().type(column))) {
+            int part = key.columns().indexOf(column);
+            Object value = referencingCodec.referencingValue(part, values[part]);
+            if (value == null) {
                 return null;
             }
             prefix[i] = value;
         }
         return new RowLookup(referencing, supportingIndex, supportingCodec.encodePrefix(prefix, prefix.length));
-    }
-
-    private static boolean fits(Object value, SqlType type) {
-        if (!type.kind().isInteger() || !(value instanceof Long number)) {
-            return true;
-        }
-        return switch (type.kind()) {
-            case SMALLINT -> number == number.shortValue();
-            case INTEGER -> number == number.intValue();
-            default -> true;
-        };
     }
 
     /** Returns the key column values of a referenced row, in key order. */
@@ -173,7 +143,7 @@ final class ForeignKeyMapping {
 
     /** Formats a key with the referencing column names, such as {@code (customer_id) = (7)}. */
     private String describeReferencing(byte[] referencedKey) {
-        return IndexEntries.describe(referencing, referencingCodec, referencedKey);
+        return referencingCodec.describe(referencedKey);
     }
 
     private TarnException insertError() {

@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.ForeignKeySpec;
@@ -140,15 +139,12 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         }
     }
 
-    /** Returns whether values of {@code type} can be encoded as keys of the referenced type. */
     private static boolean isCompatible(SqlType type, SqlType referenced) {
         TypeKind kind = type.kind();
-        if (kind.isInteger() && referenced.kind().isInteger()) {
-            return true;
-        }
-        return type.baseType().kind() == TypeKind.DECIMAL
-                ? type.equals(referenced)
-                : Casts.isIdentity(type, referenced.unconstrained());
+        TypeKind target = referenced.kind();
+        return (kind.isInteger() && (target.isInteger() || target == TypeKind.DECIMAL))
+                || (kind.isCharacter() && target.isCharacter())
+                || type.unconstrained().equals(referenced.unconstrained());
     }
 
     private static TarnException invalid(ForeignKeySpec spec, String detail) {

@@ -75,6 +75,9 @@ public sealed interface AlterTableAction extends Node {
     /** {@code RENAME CONSTRAINT constraint TO newName}. */
     record RenameConstraint(Identifier constraint, Identifier newName, Position position) implements AlterTableAction {}
 
+    /** {@code VALIDATE CONSTRAINT name}. */
+    record ValidateConstraint(Identifier name, Position position) implements AlterTableAction {}
+
     /** {@code DROP CONSTRAINT [IF EXISTS] name}. */
     record DropConstraint(Identifier name, boolean ifExists, DropBehavior behavior, Position position)
             implements AlterTableAction {}

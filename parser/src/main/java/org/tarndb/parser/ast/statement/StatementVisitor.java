@@ -27,6 +27,8 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitCommit(Commit node);
 
+    R visitCreateExtension(CreateExtension node);
+
     R visitCreateIndex(CreateIndex node);
 
     R visitCreatePublication(CreatePublication node);

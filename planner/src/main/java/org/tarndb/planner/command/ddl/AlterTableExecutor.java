@@ -34,6 +34,7 @@ import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.Casts;
@@ -68,7 +69,11 @@ final class AlterTableExecutor {
                 new AlterTableExecutor(ddl, table).run(action);
             } else {
                 throw errorAt(
-                        action, ErrorCode.WRONG_OBJECT_TYPE, "this action cannot be performed on " + target.describe());
+                        action,
+                        action instanceof AlterTableAction.SetDefault
+                                ? ErrorCode.FEATURE_NOT_SUPPORTED
+                                : ErrorCode.WRONG_OBJECT_TYPE,
+                        "this action cannot be performed on " + target.describe());
             }
         }
     }
@@ -143,6 +148,8 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.RenameConstraint rename) {
             ObjectCommands.renameConstraint(
                     ddl, table, rename.constraint().text(), rename.newName().text());
+        } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
+            ObjectCommands.requireConstraint(table, validate.name()); // Adding it has already validated it.
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
@@ -186,7 +193,7 @@ final class AlterTableExecutor {
         requireNewColumn(table, node.name());
         ColumnDef column = columns.define(node, false);
         Expr value = node.generatedAs() != null
-                ? columns.bindGenerated(node.generatedAs(), table, column)
+                ? columns.bindGenerated(node.generatedAs(), TableAlterations.withColumn(table, column, null), column)
                 : bindDefault(column);
         if (column.isGenerated() || Exprs.isVolatile(value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));

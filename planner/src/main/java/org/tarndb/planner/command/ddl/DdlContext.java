@@ -74,6 +74,10 @@ record DdlContext(SessionControl session, StatementScope scope) {
         if (ifExists && names().find(name) == null) {
             return null;
         }
+        String schema = names().resolve(name).schema();
+        if (!Catalog.isSystemSchema(schema)) {
+            names().requireSchema(schema);
+        }
         SchemaObject object = names().require(name, ObjectKind.valueOf(type.name()));
         schema().lock(object, LockMode.EXCLUSIVE);
         return catalog().object(object.id());

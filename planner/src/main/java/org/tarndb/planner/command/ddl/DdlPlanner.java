@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.CreateSequence;
@@ -37,6 +39,9 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
+    /** Schemas create these extensions for their UUID functions, which are built in. Old dumps also list plpgsql. */
+    private static final Set<String> IGNORED_EXTENSIONS = Set.of("uuid-ossp", "pgcrypto", "plpgsql");
+
     private DdlPlanner() {}
 
     /** Plans a DDL statement that contains no query. Returns null for any other statement. */
@@ -70,6 +75,9 @@ public final class DdlPlanner {
         if (statement instanceof Comment node) {
             return command("COMMENT", ddl -> ObjectCommands.comment(ddl, node));
         }
+        if (statement instanceof CreateExtension node) {
+            return createExtension(node);
+        }
         if (statement instanceof Analyze node) {
             return analyze(node);
         }
@@ -91,6 +99,13 @@ public final class DdlPlanner {
 
     static CommandPlan command(String name, Consumer<DdlContext> body) {
         return Command.of(name, session -> DdlContext.run(session, body));
+    }
+
+    private static CommandPlan createExtension(CreateExtension node) {
+        if (!IGNORED_EXTENSIONS.contains(node.name().text())) {
+            throw StatementErrors.unsupported("extension \"" + node.name() + "\"", node.name());
+        }
+        return Command.of("CREATE EXTENSION", session -> {});
     }
 
     /** Only checks the names: statistics come from the trees themselves, and the JVM collects old versions. */

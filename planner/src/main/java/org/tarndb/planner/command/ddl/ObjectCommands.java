@@ -118,7 +118,13 @@ final class ObjectCommands {
     }
 
     static void rename(DdlContext ddl, Rename node) {
-        switch (node.type()) {
+        NameResolver names = ddl.names();
+        // ALTER TABLE can also rename an index.
+        boolean isIndex = node.type() == ObjectType.TABLE
+                && !node.setSchema()
+                && names.find(node.name()) == null
+                && names.catalog().isNameInUse(names.resolveIndex(node.name()));
+        switch (isIndex ? ObjectType.INDEX : node.type()) {
             case SCHEMA ->
                 renameSchema(ddl, schemaName(node.name()), node.target().text());
             case INDEX -> renameIndex(ddl, node);
@@ -215,6 +221,10 @@ final class ObjectCommands {
             NameResolver.requireColumn(relation, member);
             return ObjectAddress.column(relation, member.text());
         }
+        return requireConstraint(relation, member);
+    }
+
+    static ObjectAddress requireConstraint(SchemaObject relation, Identifier member) {
         if (relation instanceof TableDef table && table.hasConstraint(member.text())) {
             return ObjectAddress.constraint(table, member.text());
         }

@@ -1,0 +1,43 @@
+-- Deliberate differences in data definition
+CREATE TABLE t (a int, b int);
+INSERT INTO t VALUES (1, 2);
+--> COUNT 1
+ALTER TABLE t ADD CHECK (a > 1) NOT VALID;
+--> ERROR 23514
+ALTER TABLE t ALTER a TYPE int USING b, ALTER b TYPE int USING a;
+--> ERROR 0A000
+ALTER TABLE t ADD UNIQUE (a) DEFERRABLE;
+--> ERROR 0A000
+CREATE INDEX ON t USING gin (a);
+--> ERROR 0A000
+CREATE TABLE u (LIKE t);
+--> ERROR 0A000
+CREATE TABLE u ();
+--> ERROR 0A000
+CREATE TABLE u (a int, CONSTRAINT required NOT NULL a);
+--> ERROR 0A000
+CREATE VIEW v AS SELECT a FROM t;
+DELETE FROM v;
+--> ERROR 0A000
+CREATE VIEW w AS SELECT a FROM v;
+CREATE OR REPLACE VIEW v AS SELECT a FROM w;
+--> ERROR 42P17
+CREATE VIEW x AS SELECT a FROM t WITH CHECK OPTION;
+--> ERROR 0A000
+SELECT * FROM pg_class;
+--> ERROR 0A000
+SET standard_conforming_strings = off;
+--> ERROR 0A000
+CREATE EXTENSION IF NOT EXISTS "uuid-ossp" WITH SCHEMA public;
+COMMENT ON EXTENSION "uuid-ossp" IS 'UUID functions';
+ALTER TABLE t ADD id uuid DEFAULT public.uuid_generate_v4();
+
+-- CHECK TABLE converts the values of a foreign key.
+CREATE TABLE p (id numeric(5,2) PRIMARY KEY);
+INSERT INTO p VALUES (1);
+--> COUNT 1
+ALTER TABLE t ADD CONSTRAINT fk FOREIGN KEY (a) REFERENCES p;
+CHECK TABLE t;
+--> OK|fk|1|foreign key
+--> OK|fk|1|index
+--> OK|t|1|rows
