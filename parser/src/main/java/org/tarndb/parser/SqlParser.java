@@ -36,7 +36,10 @@ public final class SqlParser {
      * @throws ParseException if the text is not exactly one valid statement
      */
     public Statement parse(String sql) {
-        return parse(sql, TarnParser.RULE_singleStatement, (source, parser) -> {
+        return parse(sql, () -> {}); }
+
+/** Parses one statement, calling {@code poll} regularly. An exception from it stops the parser and propagates. */
+public Statement parse(String sql, Runnable poll) { return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
             TarnParser.SingleStatementContext tree = parser.singleStatement();
             return AstBuilder.statement(source, tree.statement());
         });
@@ -48,7 +51,7 @@ public final class SqlParser {
      * @throws ParseException if the text is not exactly one valid expression
      */
     public Expression parseExpression(String sql) {
-        return parse(sql, TarnParser.RULE_singleExpression, (source, parser) -> {
+        return parse(sql, TarnParser.RULE_singleExpression, () -> {}, (source, parser) -> {
             TarnParser.SingleExpressionContext tree = parser.singleExpression();
             return AstBuilder.expression(source, tree.expression());
         });
@@ -58,14 +61,14 @@ public final class SqlParser {
         T parse(SourceText source, TarnParser parser);
     }
 
-    private static <T> T parse(String sql, int startRule, Production<T> production) {
+    private static <T> T parse(String sql, int startRule, Runnable poll, Production<T> production) {
         SourceText source = new SourceText(sql);
         List<Token> visible = visibleTokens(sql, source);
         SyntaxErrors errors = new SyntaxErrors(source, visible);
         errors.checkTokens();
         QueryParentheses.mark(visible);
         try {
-            return parseTwoStage(new BoundedTokenStream(visible), source, production);
+            return parseTwoStage(new BoundedTokenStream(visible, poll), source, production);
         } catch (ParseCancellationException e) {
             throw errors.explain(
                     startRule, ((RecognitionException) Objects.requireNonNull(e.getCause())).getOffendingToken());

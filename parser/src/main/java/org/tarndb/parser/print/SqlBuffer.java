@@ -21,6 +21,7 @@ import org.tarndb.parser.ast.type.TypeName;
 final class SqlBuffer {
 
     private final StringBuilder text = new StringBuilder();
+    private int parameterCount;
     private final ExpressionPrinter expressions = new ExpressionPrinter(this);
     private final QueryPrinter queries = new QueryPrinter(this);
     private final StatementPrinter statements = new StatementPrinter(this);
@@ -32,6 +33,15 @@ final class SqlBuffer {
 
     SqlBuffer(SqlRewriter rewriter) {
         this.rewriter = rewriter;
+    }
+
+    SqlBuffer parameter(int number) {
+        parameterCount = Math.max(parameterCount, number);
+        return add("$" + number);
+    }
+
+    int parameterCount() {
+        return parameterCount;
     }
 
     SqlBuffer add(String sql) {

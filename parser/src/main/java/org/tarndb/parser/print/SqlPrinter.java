@@ -56,4 +56,9 @@ public final class SqlPrinter {
     public static String print(TypeName type) {
         return new SqlBuffer().type(type).toString();
     }
+
+    /** Returns the highest parameter number in a statement, or 0 if it has no parameters. */
+    public static int parameterCount(Statement statement) {
+        return new SqlBuffer().statement(statement).parameterCount();
+    }
 }

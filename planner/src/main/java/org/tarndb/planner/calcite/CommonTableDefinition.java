@@ -112,6 +112,12 @@ final class CommonTableDefinition {
         if (!reader.defining().contains(this)) {
             throw StatementErrors.unsupported("mutual recursion between WITH items", reference);
         }
+        if (workTable == null
+                && node.query() instanceof QueryExpression query
+                && query.with() == null
+                && query.body() instanceof SetOperation) {
+            throw StatementErrors.unsupported("ORDER BY or LIMIT in a recursive query", query);
+        }
         if (workTable == null) {
             throw invalidReference(reference, "outside the second operand of UNION");
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.calcite;
 
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
@@ -48,6 +50,7 @@ import org.tarndb.storage.type.SqlType;
 final class Subqueries {
     private final QueryCompilation compilation;
     private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>();
+    private final Map<Occurrence, Expr> expressions = new HashMap<>();
 
     /**
      * The logical form of a subquery.
@@ -56,6 +59,9 @@ final class Subqueries {
      * @param nullable whether a column of the query may be NULL
      */
     private record Definition(SubqueryRunner runner, RelNode rel, Expr test, boolean nullable) {}
+
+    /** The identity of a subquery. A repetition gets the same expression, so that it can match a grouping or sort key. */
+    private record Occurrence(RowScope row, String sql, Kind kind, SqlType type, List<Expr> values, Expr test) {}
 
     Subqueries(QueryCompilation compilation) {
         this.compilation = compilation;
@@ -75,7 +81,8 @@ final class Subqueries {
         AnalyzedQuery analyzed = new QueryAnalyzer(
                         scope.environment().withOuter(outer).withRecursionBarrier("a subquery"))
                 .analyzeTyped(query);
-        return new Analyzed(analyzed, outer, compilation.context().sideEffects() != sideEffects);
+        return new Analyzed(
+                SqlPrinter.print(query), analyzed, outer, compilation.context().sideEffects() != sideEffects);
     }
 
     /** Plans the subqueries that remain in a tree. */
@@ -98,6 +105,7 @@ final class Subqueries {
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
         Map<Boolean, List<Expr>> costly = Exprs.conjuncts(condition).stream()
+                .flatMap(conjunct -> Exprs.factor(conjunct).stream())
                 .collect(Collectors.partitioningBy(conjunct -> occurIn(conjunct) || Exprs.isVolatile(conjunct)));
         RelNode rel = Rels.filter(input, Logical.and(costly.getOrDefault(false, List.of())));
         for (Expr conjunct : costly.getOrDefault(true, List.of())) {
@@ -203,11 +211,13 @@ final class Subqueries {
     }
 
     private final class Analyzed implements BoundSubquery {
+        private final String sql;
         private final AnalyzedQuery query;
         private final OuterRow outer;
         private final boolean hasSideEffects;
 
-        Analyzed(AnalyzedQuery query, OuterRow outer, boolean hasSideEffects) {
+        Analyzed(String sql, AnalyzedQuery query, OuterRow outer, boolean hasSideEffects) {
+            this.sql = sql;
             this.query = query;
             this.outer = outer;
             this.hasSideEffects = hasSideEffects;
@@ -250,6 +260,13 @@ final class Subqueries {
         }
 
         private Expr define(Kind kind, RelNode rel, SqlType type, List<Expr> operands, Expr test) {
+            List<Expr> values =
+                    Stream.concat(outer.values().stream(), operands.stream()).toList();
+            Occurrence occurrence = new Occurrence(outer.scope().row(), sql, kind, type, values, test);
+            Expr earlier = expressions.get(occurrence);
+            if (earlier != null && !hasSideEffects) {
+                return earlier;
+            }
             SubPlan plan = new SubPlan(kind.name().toLowerCase(Locale.ROOT) + (definitions.size() + 1));
             SubqueryRunner runner = new SubqueryRunner(
                     kind,
@@ -263,14 +280,11 @@ final class Subqueries {
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
             Volatility volatility =
                     hasSideEffects && !outer.values().isEmpty() ? Volatility.VOLATILE : Volatility.STABLE;
-            Expr subquery = new Subquery(
-                    runner,
-                    Stream.concat(outer.values().stream(), operands.stream()).toList(),
-                    type,
-                    volatility);
+            Expr subquery = new Subquery(runner, values, type, volatility);
             if (outer.scope().standalone()) {
                 planAll(subquery);
             }
+            expressions.put(occurrence, subquery);
             return subquery;
         }
     }

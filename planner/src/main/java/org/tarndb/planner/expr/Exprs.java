@@ -2,7 +2,10 @@ package org.tarndb.planner.expr;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
@@ -170,6 +173,22 @@ public final class Exprs {
                     .toList();
         }
         return Literal.TRUE.equals(condition) ? List.of() : List.of(condition);
+    }
+
+    /** Rewrites {@code (a AND b) OR (a AND c)} to the conjuncts {@code a} and {@code b OR c}, so that a join or scan can use {@code a}. */
+    public static List<Expr> factor(Expr condition) {
+        if (!(condition instanceof Logical or) || or.kind() != Logical.Kind.OR || isVolatile(or)) {
+            return List.of(condition);
+        }
+        Set<Expr> common = new LinkedHashSet<>(conjuncts(or.operands().get(0)));
+        or.operands().forEach(operand -> common.retainAll(new HashSet<>(conjuncts(operand))));
+        List<Expr> factors = new ArrayList<>(common);
+        factors.add(mapChildren(
+                or,
+                operand -> Logical.and(conjuncts(operand).stream()
+                        .filter(conjunct -> !common.contains(conjunct))
+                        .toList())));
+        return factors;
     }
 
     /** Negates a condition, using the opposite operator if there is one. */

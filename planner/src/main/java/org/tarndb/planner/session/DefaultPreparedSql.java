@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
@@ -36,12 +37,15 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
-        if (statement instanceof Query || !planned.plan().columns().isEmpty()) {
+        if (planned.plan() instanceof UntypedPlan untyped) { return untyped.kind(); } if (statement instanceof Query
+                || !planned.plan().columns().isEmpty()) {
             return StatementKind.QUERY;
         }
         boolean dml = planned.plan() instanceof DmlPlan || planned.plan() instanceof ExportPlan;
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
+
+
 
     /** Returns the variant for explicit parameter types. If they are invalid, this statement converts the values instead. */
     DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
@@ -49,7 +53,7 @@ final class DefaultPreparedSql implements PreparedSql {
             try {
                 retyped = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
             } catch (TarnException e) {
-                if (!ParameterTyping.isTypeError(e)) {
+                if (!isTyped() || !ParameterTyping.isTypeError(e)) {
                     throw e;
                 }
                 retyped = this;
@@ -63,11 +67,16 @@ final class DefaultPreparedSql implements PreparedSql {
     void followSearchPath(Cancellation cancellation) {
         SearchPath path = session.searchPath();
         if (!path.equals(parsed.path())) {
-            ParsedStatement reparsed = session.engine().parse(sql(), path);
+            ParsedStatement reparsed = session.engine().parse(sql(), path, cancellation);
             planned = session.prepare(reparsed, cancellation).planned;
             parsed = reparsed;
             retyped = null;
         }
+}
+
+    /** Returns false if the statement cannot be planned without the types of its parameter values. */
+    boolean isTyped() {
+        return !(planned.plan() instanceof UntypedPlan);
     }
 
     DefaultSession session() {

@@ -95,14 +95,14 @@ public final class DefaultSession implements Session {
     public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        ParsedStatement parsed = engine.parse(sql, searchPath());
+        
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
-            return prepare(parsed, cancellation);
+            return prepare(engine.parse(sql, searchPath(), cancellation), cancellation);
         }
         Cancellation timed = cancellation.newChild();
         try (Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos)) {
-            return prepare(parsed, timed);
+            return prepare(engine.parse(sql, searchPath(), timed), timed);
         }
     }
 
@@ -110,6 +110,9 @@ public final class DefaultSession implements Session {
         StatementContext context = context(new Parameters(0), cancellation);
         try {
             return new DefaultPreparedSql(this, parsed, engine.plan(parsed, transaction.view(), context));
+        } catch (TarnException e) {
+            return new DefaultPreparedSql(
+                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), transaction.view()));
         } finally {
             context.close();
         }
@@ -172,7 +175,8 @@ public final class DefaultSession implements Session {
     }
 
     private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
-        DefaultPreparedSql prepared = ParameterTyping.fits(statement.parameterTypes(), parameters)
+        DefaultPreparedSql prepared = statement.isTyped()
+                        && ParameterTyping.fits(statement.parameterTypes(), parameters)
                 ? statement
                 : statement.forTypes(ParameterTyping.typesOf(statement.parameterTypes(), parameters), cancellation);
         StatementContext context = context(parameters, cancellation);

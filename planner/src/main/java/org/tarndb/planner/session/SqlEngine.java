@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.error.Cancellation;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,13 +91,13 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Returns the cache entry for a statement, parsing it on a miss. */
-    ParsedStatement parse(String sql, SearchPath searchPath) {
+    ParsedStatement parse(String sql, SearchPath searchPath, Cancellation cancellation) {
         ParsedStatement cached = cache.get(searchPath, sql, List.of());
         if (cached != null) {
             return cached;
         }
         try {
-            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql)));
+            return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
             throw StatementErrors.from(e);
         }

@@ -64,6 +64,25 @@ class LockingReadsTest {
     }
 
     @Test
+    void lockingSubqueryGivesEachWorkerItsOwnJob() {
+        begin(a, b);
+        String claim = "UPDATE job SET state = ? WHERE id IN (" + NEXT + ")";
+        assertEquals("1", a.run(claim, "a"));
+        assertEquals("1", b.run(claim.replace(" IN ", " = "), "b"));
+        assertEquals("[[3], [4]]", unlockedJobs());
+        a.run("COMMIT");
+        b.run("COMMIT");
+        assertEquals("[[a], [b], [new], [done]]", c.run("SELECT state FROM job ORDER BY id"));
+    }
+
+    @Test
+    void locksOnlyRowsThatAreReadFromCommonTable() {
+        begin(a);
+        assertEquals("[[1]]", a.run("WITH j AS (SELECT id FROM job ORDER BY id FOR UPDATE) SELECT * FROM j LIMIT 1"));
+        assertEquals("[[2], [3], [4]]", unlockedJobs());
+    }
+
+    @Test
     void sharedLocksBlockOnlyWriters() {
         begin(a, b);
         a.run("SELECT * FROM job WHERE id = 1 FOR SHARE");

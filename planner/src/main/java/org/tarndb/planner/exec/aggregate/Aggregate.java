@@ -68,6 +68,7 @@ public record Aggregate(
     /** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
     private static final class AggregateOperator implements Operator {
         private final Aggregate plan;
+        private final List<SqlType> types;
         private final ExecutionContext context;
         private final Operator input;
         private final List<GroupTable> tables = new ArrayList<>();
@@ -77,8 +78,10 @@ public record Aggregate(
 
         AggregateOperator(Aggregate plan, ExecutionContext context) {
             this.plan = plan;
+            this.types = plan.outputTypes();
             this.context = context;
             for (List<Integer> set : plan.groupingSets()) {
+                context.cancellation().throwIfCancelled();
                 tables.add(new GroupTable(plan, set, context));
             }
             this.input = plan.input().open(context);
@@ -121,7 +124,7 @@ public record Aggregate(
             ColumnVector[] columns =
                     new ColumnVector[groupColumns + plan.calls().size()];
             for (int i = 0; i < columns.length; i++) {
-                columns[i] = ColumnVector.of(plan.outputTypes().get(i).representation(), count);
+                columns[i] = ColumnVector.of(types.get(i).representation(), count);
                 if (i >= groupColumns) {
                     writeCall(table, i - groupColumns, count, columns[i]);
                 } else if (set.contains(i)) {

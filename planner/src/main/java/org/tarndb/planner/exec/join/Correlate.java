@@ -47,6 +47,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         private final ExecutionContext context;
         private final Operator left;
         private final int leftColumns;
+        private final int width;
         private final BatchBuilder output;
         private @Nullable Batch leftBatch;
         private int leftRow;
@@ -60,6 +61,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             this.context = context;
             this.left = plan.left().open(context);
             this.leftColumns = plan.left().outputTypes().size();
+            this.width = plan.outputTypes().size();
             this.output = new BatchBuilder(plan.outputTypes(), Batch.CAPACITY);
         }
 
@@ -125,7 +127,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             };
             if (emitLeft) {
                 addLeft();
-                for (int i = leftColumns; i < plan.outputTypes().size(); i++) {
+                for (int i = leftColumns; i < width; i++) {
                     output.set(i, null);
                 }
                 output.endRow();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
@@ -13,6 +14,11 @@ import org.tarndb.storage.catalog.TableDef;
 
 /** The conjuncts that filter a scan, analyzed for use as key bounds. Both the fast path and the optimizer use it. */
 public final class ScanConditions {
+    /** A scan seeks every combination of the values of its key parts, so long lists are not combined. */
+    private static final long MAX_COMBINATIONS = 10_000;
+    /** The length to allow for an array, which is not known during planning. */
+    private static final long LONG_ARRAY = 1000;
+
     /** A conjunct over the table's fields. {@code sargable} is null if it cannot be used as a key bound. */
     private record Condition(Expr expr, @Nullable Sargable sargable) {}
 
@@ -49,11 +55,17 @@ public final class ScanConditions {
         List<Sargable> bounds = new ArrayList<>();
         List<List<Sargable>> excluded = new ArrayList<>();
         List<Expr> residual = new ArrayList<>(conjuncts());
+        long combinations = 1;
         for (int term : key) {
             Bound bound = bestBound(term);
             if (bound == null) {
                 break;
             }
+            long seeks = seeks(bound.sargable);
+            if (combinations > 1 && seeks > 1 && combinations * seeks > MAX_COMBINATIONS) {
+                break;
+            }
+            combinations *= seeks;
             residual.removeAll(bound.covered);
             if (!bound.sargable.intervals().isEmpty()) {
                 excludeRowPrefixes(key, bounds, excluded);
@@ -65,6 +77,13 @@ public final class ScanConditions {
         return new KeyAccess(table, index, bounds, excluded, residual);
     }
 
+    private static long seeks(Sargable bound) {
+        return bound.intervals().size()
+                + bound.points().stream()
+                        .mapToLong(point -> point.match() == KeyBounds.Match.ANY_ELEMENT ? LONG_ARRAY : 1)
+                        .sum();
+    }
+
     /**
      * Narrows a scan for a row comparison. Given {@code a > x OR b > y}, the keys with {@code a = x AND b <= y} can be
      * skipped, and likewise for the following key parts.
@@ -73,6 +92,7 @@ public final class ScanConditions {
         int part = prefix.size();
         for (Condition condition : conditions) {
             if (part + 1 < key.size()
+                    && prefix.stream().allMatch(Sargable::isPoint)
                     && condition.expr instanceof Logical or
                     && or.kind() == Logical.Kind.OR
                     && or.operands().size() == 2) {
