@@ -258,3 +258,85 @@ SELECT 1 FROM d WHERE generate_series(1, 2) = 1;
 --> ERROR 0A000
 SELECT CASE WHEN true THEN generate_series(1, 2) END;
 --> ERROR 0A000
+
+-- Rewrites must preserve guards, NULLs and comparison rules.
+SELECT id FROM (SELECT * FROM d WHERE cap <> 0) s WHERE 50 / cap = 1;
+--> 1
+SELECT q FROM (SELECT 50 / cap q FROM d WHERE cap <> 0) s JOIN e ON q = e.id WHERE q > 0;
+--> 1
+SELECT e.id FROM d JOIN e ON cap <> 0 AND 50 / cap = e.id;
+--> 1
+SELECT e.id FROM d, e WHERE (e.d = d.id AND pay = 20) OR (e.d = d.id AND cap IS NULL) OR e.d = d.id;
+--> 1
+--> 2
+--> 3
+--> 5
+SELECT d.id, e.id FROM d JOIN e ON e.boss = e.boss AND d.cap = d.cap;
+--> 1|2
+--> 1|3
+--> 1|4
+--> 1|5
+--> 3|2
+--> 3|3
+--> 3|4
+--> 3|5
+SELECT d.id, e.id FROM d LEFT JOIN e ON e.d = d.id AND e.boss = d.id AND d.id = d.id;
+--> 1|2
+--> 2|NULL
+--> 3|NULL
+SELECT d.id, e.id FROM d LEFT JOIN e ON d.id = e.d AND d.cap = e.d;
+--> 1|NULL
+--> 2|NULL
+--> 3|NULL
+SELECT d.id, e.id FROM d FULL JOIN e ON e.d = d.id AND e.boss = d.id;
+--> 1|2
+--> 2|NULL
+--> 3|NULL
+--> NULL|1
+--> NULL|3
+--> NULL|4
+--> NULL|5
+SELECT d.id, e.id FROM d LEFT JOIN e ON e.d = d.id WHERE NOT (e.id IS NOT NULL AND e.pay > 0);
+--> 3|NULL
+SELECT d.id, e.id FROM d LEFT JOIN e ON e.d = d.id WHERE e.id <> ALL ('{}') AND e.id NOT IN (SELECT x FROM nothing);
+--> 1|1
+--> 1|2
+--> 2|3
+--> 2|5
+--> 3|NULL
+SELECT d.id, e.id FROM d LEFT JOIN e ON e.d = d.id WHERE concat(e.name, 'x') = 'x';
+--> 2|5
+--> 3|NULL
+SELECT d.id, s.* FROM d LEFT JOIN LATERAL (SELECT pay FROM e WHERE e.d = d.id) s ON false WHERE 1 = 1;
+--> 1|NULL
+--> 2|NULL
+--> 3|NULL
+SELECT d.id FROM d LEFT JOIN LATERAL (SELECT pay FROM e WHERE e.d = d.id) s ON true WHERE 1 = 0;
+SELECT id FROM e WHERE (d, boss) NOT IN (SELECT id, id FROM d);
+--> 3
+--> 5
+SELECT id FROM e WHERE (id, id) NOT IN (SELECT id, id * id FROM d);
+--> 2
+--> 3
+--> 4
+--> 5
+SELECT id FROM d WHERE (id, length(name)) NOT IN (SELECT id, id FROM e);
+--> 1
+--> 2
+CREATE TABLE padded (c CHAR(3) PRIMARY KEY, v VARCHAR(3), t TEXT);
+INSERT INTO padded VALUES ('a', 'a ', 'a '), ('b', 'a', 'a');
+--> COUNT 2
+SELECT a.c, b.c FROM padded a JOIN padded b ON a.c = b.v AND a.c = b.t;
+--> 'a  '|'b  '
+SELECT a.c, b.c FROM padded a JOIN padded b ON a.c = b.v AND a.v = b.v;
+--> 'a  '|'a  '
+SELECT a.c, b.c FROM padded a JOIN padded b ON a.v = b.c AND a.t = b.c;
+--> 'b  '|'a  '
+SELECT a.c, b.c FROM padded a JOIN (SELECT c, v, 'a  '::varchar w FROM padded) b ON a.c = b.v AND a.c = b.w;
+--> 'a  '|'a  '
+--> 'a  '|'b  '
+SELECT c FROM padded WHERE c IN (SELECT v FROM padded);
+--> 'a  '
+SELECT c, (SELECT count(*) FROM padded b WHERE b.v = a.c) FROM padded a;
+--> 'a  '|2
+--> 'b  '|0

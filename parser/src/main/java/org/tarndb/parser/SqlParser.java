@@ -36,10 +36,12 @@ public final class SqlParser {
      * @throws ParseException if the text is not exactly one valid statement
      */
     public Statement parse(String sql) {
-        return parse(sql, () -> {}); }
+        return parse(sql, () -> {});
+    }
 
-/** Parses one statement, calling {@code poll} regularly. An exception from it stops the parser and propagates. */
-public Statement parse(String sql, Runnable poll) { return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
+    /** Parses one statement, calling {@code poll} regularly. An exception from it stops the parser and propagates. */
+    public Statement parse(String sql, Runnable poll) {
+        return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
             TarnParser.SingleStatementContext tree = parser.singleStatement();
             return AstBuilder.statement(source, tree.statement());
         });

@@ -10,16 +10,19 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 public final class BoundedTokenStream extends CommonTokenStream {
     private static final int READS_PER_TOKEN = 32;
 
-    private final Runnable poll; private long remainingReads;
+    private final Runnable poll;
+    private long remainingReads;
 
     /** Creates a stream that calls {@code poll} before each read. */
-public BoundedTokenStream(List<Token> tokens, Runnable poll) {
+    public BoundedTokenStream(List<Token> tokens, Runnable poll) {
         super(new ListTokenSource(tokens));
-        this.poll = poll; this.remainingReads = (long) READS_PER_TOKEN * tokens.size();
+        this.poll = poll;
+        this.remainingReads = (long) READS_PER_TOKEN * tokens.size();
     }
 
     @Override
-    public void consume() { poll.run();
+    public void consume() {
+        poll.run();
         if (--remainingReads < 0) {
             throw new NestingException(LT(1));
         }

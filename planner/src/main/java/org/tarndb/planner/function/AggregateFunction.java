@@ -5,8 +5,6 @@ public enum AggregateFunction {
     COUNT_STAR,
     COUNT,
     SUM,
-    /** Like SUM, but 0 instead of NULL for an empty input. */
-    SUM0,
     AVG,
     MIN,
     MAX,
@@ -37,8 +35,6 @@ public enum AggregateFunction {
     JSON_AGG_STRICT,
     JSON_OBJECT_AGG,
     JSON_OBJECT_AGG_STRICT,
-    /** The value of a scalar subquery. Fails with MORE_THAN_ONE_ROW if there is a second row. */
-    SINGLE_VALUE,
     ANY_VALUE,
     PERCENTILE_CONT,
     PERCENTILE_DISC,
@@ -48,7 +44,5 @@ public enum AggregateFunction {
     HYPOTHETICAL_PERCENT_RANK,
     HYPOTHETICAL_CUME_DIST,
     /** A bit mask of the argument columns that are not in the row's grouping set. */
-    GROUPING,
-    /** A number that distinguishes duplicate grouping sets. */
-    GROUP_ID
+    GROUPING
 }

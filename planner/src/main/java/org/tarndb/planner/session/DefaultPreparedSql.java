@@ -3,7 +3,6 @@ package org.tarndb.planner.session;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
@@ -37,15 +36,15 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
-        if (planned.plan() instanceof UntypedPlan untyped) { return untyped.kind(); } if (statement instanceof Query
-                || !planned.plan().columns().isEmpty()) {
+        if (planned.plan() instanceof UntypedPlan untyped) {
+            return untyped.kind();
+        }
+        if (statement instanceof Query || !planned.plan().columns().isEmpty()) {
             return StatementKind.QUERY;
         }
         boolean dml = planned.plan() instanceof DmlPlan || planned.plan() instanceof ExportPlan;
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
-
-
 
     /** Returns the variant for explicit parameter types. If they are invalid, this statement converts the values instead. */
     DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
@@ -72,7 +71,7 @@ final class DefaultPreparedSql implements PreparedSql {
             parsed = reparsed;
             retyped = null;
         }
-}
+    }
 
     /** Returns false if the statement cannot be planned without the types of its parameter values. */
     boolean isTyped() {

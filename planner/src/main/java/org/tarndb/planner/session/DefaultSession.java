@@ -95,7 +95,7 @@ public final class DefaultSession implements Session {
     public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
-        
+
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
             return prepare(engine.parse(sql, searchPath(), cancellation), cancellation);
@@ -112,7 +112,7 @@ public final class DefaultSession implements Session {
             return new DefaultPreparedSql(this, parsed, engine.plan(parsed, transaction.view(), context));
         } catch (TarnException e) {
             return new DefaultPreparedSql(
-                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), transaction.view()));
+                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), transaction.view(), List.of()));
         } finally {
             context.close();
         }

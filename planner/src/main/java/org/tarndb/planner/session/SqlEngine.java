@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.error.Cancellation;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +10,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

@@ -1,18 +1,18 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.ast.statement.Merge;
-import org.tarndb.planner.api.StatementKind;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.statement.Delete;
-import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.query.SelectItem;
-import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.parser.ast.statement.Statement;
 import java.util.Collections;
 import java.util.List;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.error.TarnException;
@@ -30,9 +30,25 @@ record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements 
         return new UntypedPlan(kindOf(parsed.statement()), Collections.nCopies(parameters, SqlType.TEXT));
     }
 
-    private static StatementKind kindOf(Statement statement) { List<SelectItem> returning; if (statement instanceof Insert insert) { returning = insert.returning(); } else if (statement instanceof Update update) { returning = update.returning(); } else if (statement instanceof Delete delete) { returning = delete.returning(); } else if (statement instanceof Merge merge) { returning = merge.returning(); } else { return statement instanceof Query || statement instanceof Explain ? StatementKind.QUERY : StatementKind.COMMAND; } return returning.isEmpty() ? StatementKind.DML : StatementKind.QUERY; }
+    private static StatementKind kindOf(Statement statement) {
+        List<SelectItem> returning;
+        if (statement instanceof Insert insert) {
+            returning = insert.returning();
+        } else if (statement instanceof Update update) {
+            returning = update.returning();
+        } else if (statement instanceof Delete delete) {
+            returning = delete.returning();
+        } else if (statement instanceof Merge merge) {
+            returning = merge.returning();
+        } else {
+            return statement instanceof Query || statement instanceof Explain
+                    ? StatementKind.QUERY
+                    : StatementKind.COMMAND;
+        }
+        return returning.isEmpty() ? StatementKind.DML : StatementKind.QUERY;
+    }
 
-@Override
+    @Override
     public String command() {
         return "PREPARE";
     }

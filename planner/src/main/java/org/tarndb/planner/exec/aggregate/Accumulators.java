@@ -13,7 +13,6 @@ import org.tarndb.planner.function.Decimals;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
@@ -32,7 +31,7 @@ public final class Accumulators {
         List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
-            case SUM, SUM0, AVG -> SumAccumulator.of(call, types.get(0));
+            case SUM, AVG -> SumAccumulator.of(call, types.get(0));
             case MIN -> minMax(types.get(0), -1);
             case MAX -> minMax(types.get(0), 1);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
@@ -61,9 +60,9 @@ public final class Accumulators {
                     HYPOTHETICAL_DENSE_RANK,
                     HYPOTHETICAL_PERCENT_RANK,
                     HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
-            case SINGLE_VALUE -> new FirstValueAccumulator(true);
-            case ANY_VALUE -> new FirstValueAccumulator(false);
-            case GROUPING, GROUP_ID -> throw TarnException.internal(call.function() + " has no state");
+
+            case ANY_VALUE -> new FirstValueAccumulator();
+            case GROUPING -> throw TarnException.internal(call.function() + " has no state");
         };
     }
 
@@ -246,32 +245,19 @@ public final class Accumulators {
         }
     }
 
-    /** ANY_VALUE, which keeps the first non-NULL value, and SINGLE_VALUE, which rejects a second row. */
+    /** ANY_VALUE, which keeps the first non-NULL value. */
     private static final class FirstValueAccumulator extends Accumulator {
-        private final boolean requireSingleRow;
         private @Nullable Object[] values = new @Nullable Object[0];
-        private boolean[] present = new boolean[0];
-
-        FirstValueAccumulator(boolean requireSingleRow) {
-            this.requireSingleRow = requireSingleRow;
-        }
 
         @Override
         void grow(int groups) {
             values = Arrays.copyOf(values, groups);
-            present = Arrays.copyOf(present, groups);
         }
 
         @Override
         public void add(ColumnVector[] arguments, int position, int group) {
-            if (requireSingleRow && present[group]) {
-                throw new TarnException(
-                        ErrorCode.MORE_THAN_ONE_ROW, "more than one row returned by a subquery used as an expression");
-            }
-            Object value = arguments[0].get(position);
-            if (!present[group] && (value != null || requireSingleRow)) {
-                values[group] = value;
-                present[group] = true;
+            if (values[group] == null) {
+                values[group] = arguments[0].get(position);
             }
         }
 

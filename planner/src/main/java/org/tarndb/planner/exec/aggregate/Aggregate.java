@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
@@ -138,15 +139,11 @@ public record Aggregate(
 
         private void writeCall(GroupTable table, int index, int count, ColumnVector destination) {
             AggregateCall call = plan.calls().get(index);
-            switch (call.function()) {
-                case GROUPING -> Arrays.fill(longs(destination), grouping(call));
-                case GROUP_ID -> Arrays.fill(longs(destination), groupId());
-                default -> table.writeResults(index, nextGroup, count, destination);
+            if (call.function() == AggregateFunction.GROUPING) {
+                Arrays.fill(((LongVector) destination).values(), grouping(call));
+            } else {
+                table.writeResults(index, nextGroup, count, destination);
             }
-        }
-
-        private static long[] longs(ColumnVector vector) {
-            return ((LongVector) vector).values();
         }
 
         /** Computes GROUPING: a bit is set if its column is not in the current set. The last argument is the lowest bit. */
@@ -158,14 +155,6 @@ public record Aggregate(
                 bits = bits << 1 | (set.contains(position) ? 0 : 1);
             }
             return bits;
-        }
-
-        /** Computes GROUP_ID: the number of earlier grouping sets that equal the current one. */
-        private long groupId() {
-            List<List<Integer>> sets = plan.groupingSets();
-            return sets.subList(0, currentSet).stream()
-                    .filter(sets.get(currentSet)::equals)
-                    .count();
         }
 
         @Override

@@ -53,7 +53,7 @@ final class GroupTable implements AutoCloseable {
         this.distinct = new @Nullable KeyTable[plan.calls().size()];
         for (int i = 0; i < accumulators.length; i++) {
             AggregateCall call = plan.calls().get(i);
-            if (call.function() != AggregateFunction.GROUPING && call.function() != AggregateFunction.GROUP_ID) {
+            if (call.function() != AggregateFunction.GROUPING) {
                 accumulators[i] = Accumulators.of(call, inputTypes, context);
                 distinct[i] = call.distinct() ? KeyTable.of(distinctKeyTypes(call), memory, NAME) : null;
             }

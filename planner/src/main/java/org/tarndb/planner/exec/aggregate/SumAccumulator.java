@@ -19,7 +19,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The accumulator for SUM, SUM0 and AVG, with one subclass for each representation of the running sum. */
+/** The accumulator for SUM and AVG, with one subclass for each representation of the running sum. */
 abstract class SumAccumulator extends Accumulator {
     private final AggregateCall call;
 
@@ -79,7 +79,7 @@ abstract class SumAccumulator extends Accumulator {
 
     @Override
     public final void writeResult(int group, ColumnVector destination, int position) {
-        if (counts[group] == 0 && call.function() != AggregateFunction.SUM0) {
+        if (counts[group] == 0) {
             destination.setNull(position);
             return;
         }

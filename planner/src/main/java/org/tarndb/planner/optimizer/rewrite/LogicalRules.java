@@ -7,6 +7,8 @@ import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterJoinRule;
@@ -16,6 +18,7 @@ import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
 import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
+import org.apache.calcite.rex.RexNode;
 import org.tarndb.storage.error.Cancellation;
 
 /**
@@ -26,8 +29,8 @@ public final class LogicalRules {
 
     private static final List<RelOptRule> RULES = List.of(
             toRule(FilterProjectTransposeRule.Config.DEFAULT.withCopyFilter(false)),
-            toRule(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
-            toRule(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
+            new PushIntoJoinRule(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
+            new PushIntoJoinRule(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
             toRule(FilterMergeRule.Config.DEFAULT),
             toRule(FilterAggregateTransposeRule.Config.DEFAULT),
             toRule(FilterSetOpTransposeRule.Config.DEFAULT),
@@ -67,5 +70,27 @@ public final class LogicalRules {
         List<RelNode> moved =
                 call.getRule() instanceof ProjectMergeRule ? List.of(call.<RelNode>rel(1)) : call.getRelList();
         return moved.stream().noneMatch(rel -> Rels.isVolatile(rel) || Rels.hasOneRow(rel));
+    }
+
+    /**
+     * Calcite's rule for conditions in or above a join, without its inference of equalities. Equality is not transitive
+     * across types: a CHAR value can equal two different VARCHAR values.
+     */
+    private static final class PushIntoJoinRule extends FilterJoinRule<FilterJoinRule.Config> {
+        PushIntoJoinRule(FilterJoinRule.Config config) {
+            super(config.withRelBuilderFactory(Rels.FACTORY)
+                    .withDescription(config.getClass().getSimpleName())
+                    .as(FilterJoinRule.Config.class));
+        }
+
+        @Override
+        public void onMatch(RelOptRuleCall call) {
+            perform(call, call.rels[0] instanceof LogicalFilter filter ? filter : null, call.rel(call.rels.length - 1));
+        }
+
+        @Override
+        protected List<RexNode> inferJoinEqualConditions(List<RexNode> conditions, Join join) {
+            return conditions;
+        }
     }
 }

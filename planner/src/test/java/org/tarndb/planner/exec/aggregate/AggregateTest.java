@@ -16,7 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRunner;
+import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.TestRows;
+import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -49,7 +54,6 @@ class AggregateTest {
     @CsvSource({
         "COUNT, BIGINT, 0, 2",
         "SUM, BIGINT, NULL, 7",
-        "SUM0, BIGINT, 0, 7",
         "AVG, DOUBLE_PRECISION, NULL, 3.5",
         "MIN, INTEGER, NULL, 3",
         "MAX, INTEGER, NULL, 4",
@@ -187,14 +191,6 @@ class AggregateTest {
     }
 
     @Test
-    void singleValueRejectsSecondRow() {
-        AggregateCall single = call(AggregateFunction.SINGLE_VALUE, SqlType.INTEGER);
-        assertEquals(5L, aggregate(single, SqlType.INTEGER, 5L));
-        assertEquals(null, aggregate(single, SqlType.INTEGER));
-        assertFails(ErrorCode.MORE_THAN_ONE_ROW, single, SqlType.INTEGER, null, null);
-    }
-
-    @Test
     void computesGroupingSets() {
         List<@Nullable Object[]> rows = new ArrayList<>();
         rows.add(new @Nullable Object[] {"a", 1L});
@@ -242,13 +238,17 @@ class AggregateTest {
             TestRows input = new TestRows(types, rows, 1 + random.nextInt(1500), random.nextBoolean());
             List<AggregateCall> calls = List.of(
                     AggregateCall.of(AggregateFunction.COUNT, SqlType.BIGINT, 2),
-                    new AggregateCall(AggregateFunction.SUM0, List.of(2), false, 3, List.of(), SqlType.BIGINT));
+                    new AggregateCall(AggregateFunction.SUM, List.of(2), false, 3, List.of(), SqlType.BIGINT));
             List<String> expected = model.entrySet().stream()
                     .map(entry -> "[" + entry.getKey() + ", " + entry.getValue()[0] + ", " + entry.getValue()[1] + "]")
                     .sorted()
                     .toList();
             Plan plan = Aggregate.of(input, twoKeys ? List.of(0, 1) : List.of(0), calls, 1);
-            assertEquals(expected, PlanRunner.sorted(PlanRunner.run(plan)), "seed " + seed);
+            // The model sums no values to 0.
+            List<Expr> columns = new ArrayList<>(Exprs.columns(plan.outputTypes(), 0));
+            columns.add(new Coalesce(
+                    List.of(columns.remove(columns.size() - 1), new Literal(SqlType.BIGINT, 0L)), SqlType.BIGINT));
+            assertEquals(expected, PlanRunner.sorted(PlanRunner.run(Project.of(plan, columns))), "seed " + seed);
         }
     }
 }
