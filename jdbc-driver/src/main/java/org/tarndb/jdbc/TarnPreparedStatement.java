@@ -87,7 +87,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     private void run() throws SQLException {
         requireOpen();
         requireAllSet();
-        resetCancellation();
+        startExecution();
         executePrepared(prepared, parameters);
     }
 
@@ -157,7 +157,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     private long[] runAll(List<Parameters> sets) throws SQLException {
         long[] counts = new long[sets.size()];
-        resetCancellation();
+        startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
                 executePrepared(prepared, sets.get(i));
@@ -189,17 +189,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     }
 
     @Override
-    public ResultSet executeQuery(String sql) throws SQLException {
-        throw alreadyPrepared();
-    }
-
-    @Override
-    public boolean execute(String sql) throws SQLException {
-        throw alreadyPrepared();
-    }
-
-    @Override
-    public long executeLargeUpdate(String sql) throws SQLException {
+    protected PreparedSql prepare(String sql, @Nullable KeyColumns requested) throws SQLException {
         throw alreadyPrepared();
     }
 

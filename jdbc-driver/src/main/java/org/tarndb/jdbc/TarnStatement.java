@@ -10,7 +10,10 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +22,11 @@ import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.Cancellation;
@@ -43,6 +48,13 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     private @Nullable TarnResultSet resultSet;
     private @Nullable ResultLayout layout;
     private long updateCount = NO_UPDATE_COUNT;
+    /** The results that {@link #getMoreResults} has not reached yet. */
+    private Iterator<Result> moreResults = Collections.emptyIterator();
+    /** The columns of the generated keys, or null if the last execution requested none. */
+    private @Nullable List<ResultColumn> keyColumns;
+
+    private List<@Nullable Object[]> keys = List.of();
+
     /** Result sets left open by {@link #KEEP_CURRENT_RESULT}. Modified only under the connection's session lock. */
     private final List<TarnResultSet> retainedResultSets = new ArrayList<>(0);
 
@@ -78,8 +90,10 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     // Execution
 
-    /** Discards any earlier cancel. Each execute method calls this first, so that no later cancel is lost. */
-    protected final void resetCancellation() {
+    /** Discards any earlier cancel and generated keys. Each execute method calls this first, so no later cancel is lost. */
+    protected final void startExecution() {
+        keyColumns = null;
+        keys = List.of();
         if (cancellation.isCancelled()) {
             cancellation = connection.session().newCancellation();
         }
@@ -91,6 +105,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         try {
             requireOpen();
             closeResultSet();
+            moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
             if (warnings != null) { // Avoids a volatile write in the common case.
                 warnings = null;
@@ -99,7 +114,15 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             reportedTenths = 0;
             connection.session().setBuildListener(this::onBuildProgress);
             connection.session().setWarningListener(this::addWarning);
-            storeResult(connection.session().execute(prepared, parameters, timeoutNanos, current), current);
+            if (prepared instanceof KeyColumns.Returning returning) {
+                storeKeys(connection.session().execute(returning.statement(), parameters, timeoutNanos, current));
+            } else {
+                Result result = connection.session().execute(prepared, parameters, timeoutNanos, current);
+                storeResult(result, current);
+                if (!result.following().isEmpty()) {
+                    moreResults = result.following().iterator();
+                }
+            }
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
@@ -107,6 +130,19 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             connection.session().setBuildListener(IGNORE_PROGRESS);
             connection.session().setWarningListener(IGNORE_WARNINGS);
             connection.unlockSession();
+        }
+    }
+
+    /** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
+    private void storeKeys(Result result) {
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            if (keyColumns == null) {
+                keyColumns = rows.columns();
+                keys = new ArrayList<>();
+            }
+            for (updateCount = 0; rows.next(); updateCount++) {
+                keys.add(rows.toArray());
+            }
         }
     }
 
@@ -120,13 +156,14 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    protected final PreparedSql prepare(String sql) throws SQLException {
+    protected PreparedSql prepare(String sql, @Nullable KeyColumns requested) throws SQLException {
         connection.lockSession();
         try {
             requireOpen();
-            return connection
-                    .session()
-                    .prepare(escapeProcessing ? EscapeTranslator.translate(sql) : sql, timeoutNanos, cancellation);
+            return KeyColumns.prepare(
+                    escapeProcessing ? EscapeTranslator.translate(sql) : sql,
+                    requested,
+                    text -> connection.session().prepare(text, timeoutNanos, cancellation));
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw SqlErrors.of(e);
         } finally {
@@ -150,8 +187,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     @Override
     public ResultSet executeQuery(String sql) throws SQLException {
-        resetCancellation();
-        PreparedSql prepared = prepare(sql);
+        startExecution();
+        PreparedSql prepared = prepare(sql, null);
         requireQuery(prepared);
         executePrepared(prepared, NO_PARAMETERS);
         return requireResultSet();
@@ -159,18 +196,26 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     @Override
     public boolean execute(String sql) throws SQLException {
-        resetCancellation();
-        executePrepared(prepare(sql), NO_PARAMETERS);
+        return executeWithKeys(sql, null);
+    }
+
+    private boolean executeWithKeys(String sql, @Nullable KeyColumns requested) throws SQLException {
+        startExecution();
+        executePrepared(prepare(sql, requested), NO_PARAMETERS);
         return resultSet != null;
     }
 
     @Override
     public long executeLargeUpdate(String sql) throws SQLException {
-        resetCancellation();
-        PreparedSql prepared = prepare(sql);
+        return updateWithKeys(sql, null);
+    }
+
+    private long updateWithKeys(String sql, @Nullable KeyColumns requested) throws SQLException {
+        startExecution();
+        PreparedSql prepared = prepare(sql, requested);
         requireNoQuery(prepared);
         executePrepared(prepared, NO_PARAMETERS);
-        return updateCount;
+        return Math.max(0, updateCount); // A script can start with a query.
     }
 
     @Override
@@ -178,57 +223,59 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         return toInt(executeLargeUpdate(sql));
     }
 
-    // Tarn does not generate keys, so these overloads ignore the request for them.
-
     @Override
     public int executeUpdate(String sql, int autoGeneratedKeys) throws SQLException {
-        return executeUpdate(sql);
+        return toInt(executeLargeUpdate(sql, autoGeneratedKeys));
     }
 
     @Override
     public int executeUpdate(String sql, int[] columnIndexes) throws SQLException {
-        return executeUpdate(sql);
+        return toInt(executeLargeUpdate(sql, columnIndexes));
     }
 
     @Override
     public int executeUpdate(String sql, String[] columnNames) throws SQLException {
-        return executeUpdate(sql);
+        return toInt(executeLargeUpdate(sql, columnNames));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int autoGeneratedKeys) throws SQLException {
-        return executeLargeUpdate(sql);
+        return updateWithKeys(sql, KeyColumns.of(autoGeneratedKeys));
     }
 
     @Override
     public long executeLargeUpdate(String sql, int[] columnIndexes) throws SQLException {
-        return executeLargeUpdate(sql);
+        return updateWithKeys(sql, KeyColumns.of(columnIndexes));
     }
 
     @Override
     public long executeLargeUpdate(String sql, String[] columnNames) throws SQLException {
-        return executeLargeUpdate(sql);
+        return updateWithKeys(sql, KeyColumns.of(columnNames));
     }
 
     @Override
     public boolean execute(String sql, int autoGeneratedKeys) throws SQLException {
-        return execute(sql);
+        return executeWithKeys(sql, KeyColumns.of(autoGeneratedKeys));
     }
 
     @Override
     public boolean execute(String sql, int[] columnIndexes) throws SQLException {
-        return execute(sql);
+        return executeWithKeys(sql, KeyColumns.of(columnIndexes));
     }
 
     @Override
     public boolean execute(String sql, String[] columnNames) throws SQLException {
-        return execute(sql);
+        return executeWithKeys(sql, KeyColumns.of(columnNames));
     }
 
     @Override
     public final ResultSet getGeneratedKeys() throws SQLException {
         requireOpen();
-        return new TarnResultSet(connection, MetadataRows.empty(MetadataColumns.GENERATED_KEYS));
+        return new TarnResultSet(
+                connection,
+                keyColumns == null
+                        ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS)
+                        : new ListRows(keyColumns, keys));
     }
 
     // Results
@@ -286,7 +333,6 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         return getMoreResults(CLOSE_CURRENT_RESULT);
     }
 
-    /** Always returns false because a statement produces exactly one result. */
     @Override
     public final boolean getMoreResults(int current) throws SQLException {
         requireOpen();
@@ -301,10 +347,13 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             if (current == CLOSE_ALL_RESULTS) {
                 closeRetainedResultSets();
             }
+            if (moreResults.hasNext()) {
+                storeResult(moreResults.next(), cancellation);
+            }
+            return resultSet != null;
         } finally {
             connection.unlockSession();
         }
-        return false;
     }
 
     private void closeRetainedResultSets() throws SQLException {
@@ -344,10 +393,10 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         List<String> statements = List.copyOf(batch);
         batch.clear();
         long[] counts = new long[statements.size()];
-        resetCancellation();
+        startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
-                PreparedSql prepared = prepare(statements.get(i));
+                PreparedSql prepared = prepare(statements.get(i), null);
                 requireNoQuery(prepared);
                 executePrepared(prepared, NO_PARAMETERS);
                 counts[i] = updateCount;
@@ -399,6 +448,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         try {
             closeResultSet();
             closeRetainedResultSets();
+            moreResults = Collections.emptyIterator();
+            keys = List.of();
         } catch (RuntimeException e) {
             throw SqlErrors.of(e);
         } finally {
@@ -427,7 +478,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             if (resultSet == completed) {
                 resultSet = null;
             }
-            last = !hasOpenRows();
+            last = !hasOpenRows() && !moreResults.hasNext();
         } finally {
             connection.unlockSession();
         }

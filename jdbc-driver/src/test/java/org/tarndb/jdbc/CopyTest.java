@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -136,6 +138,41 @@ class CopyTest {
         assertFails("25006", "COPY t TO '" + directory + "/x'");
         assertFails("25006", "COPY t FROM STDIN");
         assertEquals("", export("COPY t TO STDOUT"));
+    }
+
+    @Test
+    void appliesLoadOptions() throws SQLException {
+        assertEquals(
+                3,
+                load(
+                        "COPY t FROM STDIN (FORMAT csv, HEADER match, DEFAULT 'D', FORCE_NULL (s), FORCE_NOT_NULL (s), ON_ERROR ignore) WHERE id < 4",
+                        "id,s\n1,D\nx,y\n2,\n3,\"\"\n4,a\n"));
+        assertEquals(
+                "1 row was skipped due to data type incompatibility",
+                statement.getWarnings().getMessage());
+        assertEquals("1,\"none\"\n2,\"\"\n3,\n", export("COPY t TO STDOUT CSV FORCE QUOTE s"));
+        Sql.assertState("22P04", () -> load("COPY t FROM STDIN (HEADER match)", "s\tid\n"));
+        Sql.assertState("22P02", () -> load("COPY t (id) FROM STDIN (ON_ERROR ignore, REJECT_LIMIT 1)", "x\ny\n"));
+    }
+
+    @Test
+    void keepsIdentityValuesAndComputesGeneratedColumns() throws SQLException {
+        statement.execute(
+                "CREATE TABLE g (id INT GENERATED ALWAYS AS IDENTITY, n INT GENERATED ALWAYS AS (id * 2) STORED UNIQUE, b BOOL)");
+        load("COPY g FROM STDIN", "7\tyes\n");
+        load("COPY g (b) FROM STDIN CSV", "\n");
+        assertEquals("7,14,t\n1,2,\n", export("COPY (TABLE g) TO STDOUT CSV"));
+        assertTrue(Sql.assertState("23505", () -> load("COPY g (id) FROM STDIN", "3\n7\n4\n"))
+                .toString()
+                .contains("line 2"));
+    }
+
+    @Test
+    void locatesInvalidBytes() throws Exception {
+        Path file = Files.writeString(directory.resolve("data"), "1,a\n2,é\n", StandardCharsets.ISO_8859_1);
+        assertTrue(Sql.assertState("22021", () -> statement.execute("COPY t FROM '" + file + "' CSV"))
+                .toString()
+                .contains("line 2, column s"));
     }
 
     private void assertFails(String state, String sql) {

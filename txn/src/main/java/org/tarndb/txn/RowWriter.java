@@ -80,6 +80,26 @@ public final class RowWriter {
         }
     }
 
+    /**
+     * Starts the ON CONFLICT handling of an INSERT.
+     *
+     * @param arbiters the unique keys whose conflicts are handled, or null for all
+     * @param forUpdate whether conflicting rows are locked for an update
+     */
+    public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, boolean forUpdate) {
+        lockTable(table);
+        return new Upsert(this, statement, view.table(table), arbiters, forUpdate);
+    }
+
+    /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
+    public void checkUniqueKeys() {
+        uniqueChecks.run();
+    }
+
+    UniqueChecks uniqueChecks() {
+        return uniqueChecks;
+    }
+
     private void insertAt(TableDef table, byte[] key, byte[] row) {
         statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -150,7 +170,7 @@ public final class RowWriter {
         return true;
     }
 
-    private void updateLocked(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    void updateLocked(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         byte[] originalKey = key;
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
@@ -190,6 +210,12 @@ public final class RowWriter {
         return true;
     }
 
+    /** Returns whether this statement has already written the row with a key. */
+    public boolean isModified(TableDef table, byte[] key) {
+        return transaction.changes().writeSet().changesOf(table.id()).get(key)
+                != view.writeSet().changesOf(table.id()).get(key);
+    }
+
     private void deleteLocked(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow, withActions);
@@ -200,11 +226,10 @@ public final class RowWriter {
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
     private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
         statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] atStart = view.writeSet().changesOf(table.id()).get(key);
-        byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
-        if (now != atStart) {
+        if (isModified(table, key)) {
             return false;
         }
+        byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
         byte[] current = now != null ? now : rowIn(statement.tip(), table, key);
         if (current == oldRow) {
             return true;
@@ -240,14 +265,14 @@ public final class RowWriter {
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
             throw concurrentUpdate(current, key);
         }
-        if (wait.rule() == LockWait.Rule.SKIP_LOCKED && owner.heldCount() > before) {
+        if (wait.rule() == LockWait.Rule.SKIP_LOCKED) {
             // The restarted statement may not select this row, and other SKIP LOCKED readers should not miss it.
-            transaction.context().locks.releaseNewest(owner);
+            transaction.context().locks.releaseAfter(owner, before);
         }
         throw StatementRestart.INSTANCE;
     }
 
-    private static TarnException concurrentUpdate(TableDef table, byte[] key) {
+    static TarnException concurrentUpdate(TableDef table, byte[] key) {
         return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
                 .withDetail("Row " + table.describeKey(key) + " of table \"" + table.name()
                         + "\" was changed by another transaction.")
@@ -255,14 +280,15 @@ public final class RowWriter {
     }
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
-        if (!table.checks().isEmpty()) {
-            check(table, key, newRow);
-        }
+        check(table, key, newRow);
         lockUniqueKeys(table, key, oldRow, newRow);
         transaction.putRow(table.id(), key, newRow);
     }
 
-    private void check(TableDef table, byte[] key, byte[] row) {
+    void check(TableDef table, byte[] key, byte[] row) {
+        if (table.checks().isEmpty()) {
+            return;
+        }
         if (table != checkedTable) {
             rowCheck = transaction.evaluator().checkOf(table);
             checkedTable = table;
@@ -341,7 +367,7 @@ public final class RowWriter {
         }
     }
 
-    private void reinsertMovedRows() {
+    void reinsertMovedRows() {
         for (Insertion insertion : insertions) {
             insertAt(insertion.table, insertion.key, insertion.row);
             if (hasForeignKeys(insertion.table)) {

@@ -7,9 +7,11 @@ import org.tarndb.txn.statement.ConstraintModes;
 public final class Savepoint {
     private final Transaction transaction;
     private final Changes changes;
+    private final int lockCount;
     private final ConstraintModes constraintModes;
 
-    Savepoint(Transaction transaction, Changes changes, ConstraintModes constraintModes) {
+    Savepoint(Transaction transaction, Changes changes, ConstraintModes constraintModes, int lockCount) {
+        this.lockCount = lockCount;
         this.constraintModes = constraintModes;
         this.transaction = transaction;
         this.changes = changes;
@@ -25,5 +27,9 @@ public final class Savepoint {
 
     Changes changes() {
         return changes;
+    }
+
+    int lockCount() {
+        return lockCount;
     }
 }

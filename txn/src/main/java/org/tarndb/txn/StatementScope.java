@@ -30,6 +30,13 @@ public final class StatementScope {
         return rows;
     }
 
+    /** Waits until the commits that the statement has read are confirmed, so that their data can be shown to a client. */
+    public void awaitReadsConfirmed() {
+        statement.transaction().advanceReadVersion(view.version());
+        DatabaseVersion prepared = statement.transaction().minimumVersion();
+        statement.awaitConfirmed(prepared == null ? view.version() : prepared);
+    }
+
     /** Returns the DDL operations. */
     public SchemaEditor schema() {
         return new SchemaEditor(statement);

@@ -194,10 +194,11 @@ public final class Transaction {
 
     public Savepoint savepoint() {
         requireActive();
-        return new Savepoint(this, state.changes(), state.constraintModes());
+        return new Savepoint(
+                this, state.changes(), state.constraintModes(), state.owner().heldCount());
     }
 
-    /** Undoes the changes since the savepoint but keeps all locks. Later savepoints must not be used again. */
+    /** Undoes the changes and releases the locks since the savepoint. Later savepoints must not be used again. */
     public void rollbackTo(Savepoint savepoint) {
         requireActive();
         if (savepoint.transaction() != this) {
@@ -205,6 +206,7 @@ public final class Transaction {
         }
         state.restoreChanges(savepoint.changes());
         state.setConstraintModes(savepoint.constraintModes());
+        context.locks.releaseAfter(state.owner(), savepoint.lockCount());
         state.trimMemory();
     }
 

@@ -44,6 +44,7 @@ final class UniqueChecks {
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
         for (AddedKey added : addedKeys) {
+            statement.throwIfCancelled();
             Tree<byte[]> own = transaction.changes().writeSet().changesOf(added.table.id());
             byte[] row = own.get(added.rowKey);
             if (row == null || row == WriteSet.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {
@@ -52,6 +53,18 @@ final class UniqueChecks {
             checkOwn(added, own);
             checkOthers(added, own);
         }
+        addedKeys.clear();
+    }
+
+    /** Returns the key of the row that has a unique key in the write set or in the tip, or null. Does not wait. */
+    byte @Nullable [] findHolder(TableDef table, IndexEntries index, byte[] key) {
+        byte[] noRow = {};
+        Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
+        byte[] holder = own.isEmpty()
+                ? null
+                : DuplicateKeys.findDuplicate(
+                        transaction.writeSetIndexes().computableEntries(index, own), index, key, noRow);
+        return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
     private void checkOwn(AddedKey added, Tree<byte[]> own) {

@@ -1,6 +1,8 @@
 package org.tarndb.parser.script;
 
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.grammar.TarnLexer;
+import org.tarndb.parser.grammar.Tokenizer;
 
 /**
  * A statement of a script.
@@ -14,5 +16,14 @@ public record ScriptStatement(String text, Position start) {
     public Position toScriptPosition(int line, int column, int offset) {
         int scriptColumn = line == 1 ? start.column() + column - 1 : column;
         return new Position(start.line() + line - 1, scriptColumn, start.offset() + offset);
+    }
+
+    /** Returns the number of {@code ?} markers. */
+    public int parameterCount() {
+        return text.indexOf('?') < 0
+                ? 0
+                : (int) Tokenizer.tokens(text).getTokens().stream()
+                        .filter(token -> token.getType() == TarnLexer.QUESTION)
+                        .count();
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -29,6 +30,9 @@ import org.tarndb.storage.type.SqlType;
  * in a {@link Scope}, and functions and operators in the {@link FunctionRegistry}. Not thread-safe.
  */
 public final class ExpressionBinder {
+    /** The FROM item whose only column is {@code merge_action()}. The NUL keeps it apart from user names. */
+    public static final String MERGE_ACTION = "\0merge_action";
+
     private final BindContext context;
     private final Scope scope;
     private final String clause;
@@ -158,6 +162,23 @@ public final class ExpressionBinder {
 
     private static TarnException missingTable(QualifiedName name) {
         return errorAt(name, ErrorCode.UNDEFINED_TABLE, "missing FROM-clause entry for table \"" + name + "\"");
+    }
+
+    Expr mergeAction(FunctionCall node) {
+        List<OutputColumn> action =
+                scope.columns(QualifiedName.of(new Identifier(MERGE_ACTION, true, node.position())));
+        if (action == null) {
+            throw errorAt(
+                    node,
+                    ErrorCode.SYNTAX_ERROR,
+                    "MERGE_ACTION() can only be used in the RETURNING list of a MERGE command");
+        }
+        return action.get(0).expr();
+    }
+
+    /** Binds a subquery of at most one row as a row value. */
+    public Expr bindRow(Query query) {
+        return subquery(query).row();
     }
 
     BoundSubquery subquery(Query query) {

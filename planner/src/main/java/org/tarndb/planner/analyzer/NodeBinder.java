@@ -185,6 +185,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             return binder.nonScalarCall(node, kind);
         }
         String name = context.functionName(node);
+        if (name.equals("merge_action") && node.arguments().isEmpty()) {
+            return binder.mergeAction(node);
+        }
         Expr result = name.equals("coalesce") && !node.arguments().isEmpty() ? coalesce(node) : scalarCall(name, node);
         CallKind.rejectAggregateClauses(node);
         return result;

@@ -4,6 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
 
 /** The planner for the queries and subqueries of one statement. Not thread-safe. */
@@ -22,9 +26,21 @@ public interface QueryPlanner {
      */
     PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets);
 
+    /** Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller. */
+    Plan planSource(Select select, SourceColumns columns);
+
+    /** Returns the plans of all subqueries that have been planned so far. */
+    List<SubPlan> subPlans();
+
     /** Returns a binder that accepts subqueries. Its expressions must be evaluated with an execution context. */
     ExpressionBinder binder(RowScope scope, String clause);
 
     /** Makes the WITH clause of a data-modifying statement visible to all later calls. */
     void with(With with);
+
+    /** A callback that binds the outputs of a source. If it is called more than once, the last call counts. */
+    @FunctionalInterface
+    interface SourceColumns {
+        List<Expr> bind(RowScope from, ExpressionBinder binder);
+    }
 }

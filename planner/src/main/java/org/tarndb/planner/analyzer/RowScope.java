@@ -191,6 +191,15 @@ public final class RowScope implements Scope {
         return this;
     }
 
+    /** Returns a copy in which an item's names are not visible. All indexes stay the same. */
+    public RowScope without(Relation item) {
+        RowScope rest = new RowScope();
+        rest.append(this, false);
+        rest.relations.remove(relations.indexOf(item));
+        rest.visible.removeAll(item.columns);
+        return rest;
+    }
+
     public int width() {
         return width;
     }
@@ -209,10 +218,7 @@ public final class RowScope implements Scope {
         if (relation == null) {
             return null;
         }
-        int hidden = HiddenColumns.NAMES.indexOf(name.last().text());
-        if (hidden >= 0 && hidden < relation.hidden.size()) {
-            return OutputColumn.of(name.last().text(), relation.hidden.get(hidden));
-        }
+
         OutputColumn column = find(relation.columns, name.last());
         if (column == null) {
             throw undefinedColumn(name, relation.columns);

@@ -23,11 +23,7 @@ public final class ListRows implements Rows {
             List<ResultColumn> columns = source.columns();
             List<@Nullable Object[]> rows = new ArrayList<>();
             while ((maxRows == 0 || rows.size() < maxRows) && source.next()) {
-                @Nullable Object[] row = new @Nullable Object[columns.size()];
-                for (int i = 0; i < row.length; i++) {
-                    row[i] = source.get(i);
-                }
-                rows.add(row);
+                rows.add(source.toArray());
             }
             return new ListRows(columns, rows);
         }

@@ -39,9 +39,14 @@ public final class Parameters {
     }
 
     public Parameters copy() {
-        Parameters copy = new Parameters(values.length);
-        System.arraycopy(values, 0, copy.values, 0, values.length);
-        System.arraycopy(types, 0, copy.types, 0, types.length);
+        return slice(0, values.length);
+    }
+
+    /** Returns a copy of up to {@code count} parameters, starting at {@code offset}. */
+    public Parameters slice(int offset, int count) {
+        Parameters copy = new Parameters(Math.min(count, values.length - offset));
+        System.arraycopy(values, offset, copy.values, 0, copy.count());
+        System.arraycopy(types, offset, copy.types, 0, copy.count());
         return copy;
     }
 }

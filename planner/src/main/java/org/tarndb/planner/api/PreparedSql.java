@@ -1,6 +1,8 @@
 package org.tarndb.planner.api;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -17,4 +19,14 @@ public interface PreparedSql {
 
     /** Returns the parameter types, inferred from the expressions that use the parameters. */
     List<SqlType> parameterTypes();
+
+    /**
+     * Returns the text of this statement with a RETURNING clause, or null unless it is an INSERT, UPDATE, DELETE or MERGE.
+     * A statement that already has the clause is unchanged.
+     *
+     * @param chooser selects the returned columns from the column names of the target table
+     */
+    default @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+        return null;
+    }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,15 +8,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows the rows of a query, which the caller must close; null for other statements
  * @param updateCount the number of rows changed by DML, 0 for a command, or -1 for a query
+ * @param following the results of the second and later statements of a script, whose rows need not be closed
  */
-public record Result(@Nullable Rows rows, long updateCount) {
-    private static final Result ZERO_COUNT = new Result(null, 0);
+public record Result(@Nullable Rows rows, long updateCount, List<Result> following) {
+    private static final Result ZERO_COUNT = new Result(null, 0, List.of());
 
     public static Result ofRows(Rows rows) {
-        return new Result(rows, -1);
+        return new Result(rows, -1, List.of());
     }
 
     public static Result ofCount(long updateCount) {
-        return updateCount == 0 ? ZERO_COUNT : new Result(null, updateCount);
+        return updateCount == 0 ? ZERO_COUNT : new Result(null, updateCount, List.of());
     }
 }

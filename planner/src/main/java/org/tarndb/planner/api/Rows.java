@@ -34,6 +34,15 @@ public interface Rows extends AutoCloseable {
     @Nullable
     Object get(int column);
 
+    /** Returns a copy of the current row. */
+    default @Nullable Object[] toArray() {
+        @Nullable Object[] row = new @Nullable Object[columns().size()];
+        for (int i = 0; i < row.length; i++) {
+            row[i] = get(i);
+        }
+        return row;
+    }
+
     /** Releases the query's resources. Idempotent. */
     @Override
     void close();

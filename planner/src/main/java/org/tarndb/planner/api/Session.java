@@ -22,6 +22,9 @@ public interface Session extends AutoCloseable {
      * Parses and plans a statement, or finds it in the plan cache. Planning opens the table snapshots that the
      * statement reads, so it may perform I/O.
      *
+     * <p>The text may contain several statements separated by semicolons. They are planned when they are executed, and
+     * form one transaction in auto-commit mode.
+     *
      * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}
      * @param cancellation a token from {@link #newCancellation()}
      */
@@ -86,7 +89,7 @@ public interface Session extends AutoCloseable {
 
     void rollback();
 
-    /** Creates a savepoint, replacing any savepoint of the same name. A null name creates an unnamed savepoint. */
+    /** Creates a savepoint, which hides any older one of the same name. A null name creates an unnamed savepoint. */
     SessionSavepoint setSavepoint(@Nullable String name);
 
     void rollbackTo(SessionSavepoint savepoint);

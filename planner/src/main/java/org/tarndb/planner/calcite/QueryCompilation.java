@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
@@ -75,6 +76,21 @@ public final class QueryCompilation implements QueryPlanner {
         return new PlannedQuery(
                 subPlans.isEmpty() ? plan : new WithSubPlans(plan, List.copyOf(subPlans)),
                 OutputColumn.columns(analyzed.columns()));
+    }
+
+    @Override
+    public Plan planSource(Select select, SourceColumns columns) {
+        FromItem from = new FromAnalyzer(environment, environment).analyze(select.from());
+        RelNode rows = select.where() == null
+                ? from.rel()
+                : subqueries.filter(
+                        from.rel(), environment.binder(from.row(), "WHERE").bindCondition(select.where()));
+        return optimize(subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE"))));
+    }
+
+    @Override
+    public List<SubPlan> subPlans() {
+        return List.copyOf(subPlans);
     }
 
     @Override

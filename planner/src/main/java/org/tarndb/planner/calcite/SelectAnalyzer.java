@@ -11,7 +11,6 @@ import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.CallKind;
-import org.tarndb.planner.analyzer.HiddenColumns;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
@@ -38,9 +37,7 @@ final class SelectAnalyzer {
         this.calls = new QueryCalls(environment, from.row());
         this.pipeline = new SelectPipeline(environment, calls, from.rel());
         select.windows().forEach(calls.windows()::define);
-        QueryScope scope = select.items().stream().anyMatch(HiddenColumns::isHidden)
-                ? calls.scope("a data-modifying statement")
-                : calls.scope("SELECT", CallKind.values());
+        QueryScope scope = calls.scope("SELECT", CallKind.values());
         this.outputs = new SelectList(scope, scope.binder().bindSelectList(select.items(), targets));
     }
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -14,6 +15,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -82,7 +84,9 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
 
     private void execute(SessionControl session) {
         StatementContext context = session.context();
-        if (explained instanceof CommandPlan command) {
+        if (explained instanceof ExportPlan) {
+            throw StatementErrors.unsupported("EXPLAIN ANALYZE of COPY TO", options);
+        } else if (explained instanceof CommandPlan command) {
             discard(command.run(session));
         } else if (explained instanceof QueryPlan query) {
             discard(query.open(session.view(), context));

@@ -3,11 +3,15 @@ package org.tarndb.planner.constraint;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
+import org.tarndb.planner.analyzer.dml.TargetTable;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
@@ -19,6 +23,8 @@ import org.tarndb.txn.statement.RowEvaluator;
 public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final Supplier<? extends EvaluationContext> context;
+    /** The assembler of the table that a referential action last updated. */
+    private @Nullable RowAssembler lastAssembler;
 
     /**
      * Creates the evaluator for one session.
@@ -37,7 +43,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public @Nullable Object[] defaults(TableDef table, List<Integer> ordinals) {
-        RowAssembler assembler = new RowAssembler(table);
+        RowAssembler assembler = new RowAssembler(table, List.of());
         EvaluationContext evaluation = context.get();
         @Nullable Object[] values = new @Nullable Object[ordinals.size()];
         for (int i = 0; i < values.length; i++) {
@@ -48,5 +54,13 @@ public final class SessionRowEvaluator implements RowEvaluator {
                     ordinal, value, expr.type(), evaluation.session().zone());
         }
         return values;
+    }
+
+    @Override
+    public byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values) {
+        if (lastAssembler == null || lastAssembler.table() != table) {
+            lastAssembler = new TargetTable(table, BindContext.of(catalog, SearchPath.DEFAULT)).assembler();
+        }
+        return lastAssembler.encode(values, context.get());
     }
 }

@@ -1,15 +1,24 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -112,5 +121,29 @@ final class DefaultPreparedSql implements PreparedSql {
     @Override
     public List<SqlType> parameterTypes() {
         return planned.plan().parameterTypes();
+    }
+
+    @Override
+    public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+        Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
+        if (!(body instanceof DmlStatement dml)) {
+            return null;
+        }
+        if (!dml.returning().isEmpty()) {
+            return sql();
+        }
+        TableDef table = new NameResolver(planned.catalog(), parsed.path()).requireWritable(dml.table());
+        String qualifier = quote(
+                Objects.requireNonNullElse(dml.alias(), dml.table().last()).text());
+        String text = sql().indexOf(';') < 0
+                ? sql()
+                : ScriptSplitter.split(sql()).get(0).text();
+        return chooser.apply(table.columns().stream().map(ColumnDef::name).toList()).stream()
+                .map(name -> qualifier + "." + quote(name))
+                .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
+    }
+
+    private static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

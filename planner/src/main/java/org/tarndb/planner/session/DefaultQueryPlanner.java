@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DeferredScope;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -13,6 +14,8 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.simple.SimpleSelectPlanner;
 import org.tarndb.planner.calcite.QueryCompilation;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.storage.catalog.ColumnDef;
 
 /** The query planner of one statement. It loads Calcite only for a query that the fast path declines. */
@@ -37,6 +40,17 @@ final class DefaultQueryPlanner implements QueryPlanner {
     public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
         PlannedQuery simple = useFastPath ? SimpleSelectPlanner.plan(query, targets, context) : null;
         return simple != null ? simple : compilation().plan(query, targets);
+    }
+
+    @Override
+    public Plan planSource(Select select, SourceColumns columns) {
+        Plan simple = useFastPath ? SimpleSelectPlanner.planSource(select, columns, context) : null;
+        return simple != null ? simple : compilation().planSource(select, columns);
+    }
+
+    @Override
+    public List<SubPlan> subPlans() {
+        return compilation == null ? List.of() : compilation.subPlans();
     }
 
     @Override

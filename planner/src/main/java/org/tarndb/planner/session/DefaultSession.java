@@ -96,6 +96,10 @@ public final class DefaultSession implements Session {
         requireOpen();
         cancellation.throwIfCancelled();
 
+        PreparedScript script = PreparedScript.of(sql);
+        if (script != null) {
+            return script;
+        }
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
             return prepare(engine.parse(sql, searchPath(), cancellation), cancellation);
@@ -127,6 +131,9 @@ public final class DefaultSession implements Session {
     public Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
         cancellation.throwIfCancelled();
+        if (statement instanceof PreparedScript script) {
+            return executeScript(script, parameters, timeoutNanos, cancellation);
+        }
         DefaultPreparedSql prepared = requireOwned(statement);
         try {
 
@@ -139,6 +146,15 @@ public final class DefaultSession implements Session {
         } catch (TarnException e) {
             transaction.afterError(e);
             throw e;
+        }
+    }
+
+    private Result executeScript(
+            PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
+        Cancellation timed = cancellation.newChild();
+        try (Cancellation.Registration timer =
+                timeoutNanos == 0 ? null : engine.timer().schedule(timed, timeoutNanos)) {
+            return script.execute(this, parameters, timed);
         }
     }
 
@@ -247,14 +263,17 @@ public final class DefaultSession implements Session {
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
         return run(prepared.sql(), context.cancellation(), scope -> {
             DmlPlan plan = (DmlPlan) currentPlan(prepared, scope.view(), context);
-            return Result.ofCount(plan.run(scope, context));
+            Result result = plan.run(scope, context);
+            if (result.rows() != null && !transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed();
+            }
+            return result;
         });
     }
 
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
         CommandPlan plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
-        Rows rows = plan.run(new CommandSession(this, prepared.sql(), context));
-        return rows == null ? Result.ofCount(0) : Result.ofRows(rows);
+        return plan.execute(new CommandSession(this, prepared.sql(), context));
     }
 
     /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */

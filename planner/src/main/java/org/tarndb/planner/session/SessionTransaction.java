@@ -52,6 +52,9 @@ final class SessionTransaction {
     private @Nullable Transaction implicit;
 
     private @Nullable Instant startTime;
+    /** Whether a string of several statements is running, which suspends auto-commit. */
+    private boolean inScript;
+
     private boolean inBlock;
     /** The error that aborted the current transaction block, or null. */
     private @Nullable TarnException blockFailure;
@@ -85,7 +88,24 @@ final class SessionTransaction {
 
     /** Returns whether the next statement would run in its own transaction. */
     boolean commitsEachStatement() {
-        return autoCommit && !inBlock;
+        return autoCommit && !inBlock && !inScript;
+    }
+
+    void beginScript() {
+        inScript = true;
+    }
+
+    /** Ends the implicit transaction of a script, unless the client controls the transaction. */
+    void endScript(boolean succeeded) {
+        inScript = false;
+        if (!commitsEachStatement()) {
+            return;
+        }
+        if (succeeded) {
+            commit();
+        } else {
+            rollback();
+        }
     }
 
     boolean isOpen() {
@@ -186,10 +206,13 @@ final class SessionTransaction {
 
     /** Opens a transaction block. */
     void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, @Nullable Boolean synchronous) {
-        if (isOpen()) {
+        // In a script, the block takes over the implicit transaction.
+        if (inBlock || (open != null && !autoCommit)) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
-        setNext(isolation, readOnly, synchronous);
+        if (isolation != null || readOnly != null || synchronous != null) {
+            setNext(isolation, readOnly, synchronous);
+        }
         inBlock = true;
     }
 
@@ -356,23 +379,28 @@ final class SessionTransaction {
         clearNextModes();
     }
 
-    TransactionSavepoint setSavepoint(@Nullable String name) {
-        if (commitsEachStatement()) {
-            throw new TarnException(ErrorCode.NO_ACTIVE_TRANSACTION, "SAVEPOINT can only be used in transaction blocks")
+    private void requireBlock() {
+        if (autoCommit && !inBlock) {
+            throw new TarnException(
+                            ErrorCode.NO_ACTIVE_TRANSACTION, "savepoints can only be used in transaction blocks")
                     .withHint("Use BEGIN or disable auto-commit.");
         }
+    }
+
+    TransactionSavepoint setSavepoint(@Nullable String name) {
+        requireBlock();
         TransactionSavepoint savepoint =
                 new TransactionSavepoint(++lastSavepointId, name, current().savepoint());
-        if (name != null) {
-            savepoints.removeIf(older -> name.equals(older.name()));
-        }
+
         savepoints.add(savepoint);
         return savepoint;
     }
 
-    /** Finds a savepoint by name, or fails with {@code INVALID_SAVEPOINT}. */
+    /** Finds the newest savepoint with a name, or fails with {@code INVALID_SAVEPOINT}. */
     TransactionSavepoint savepoint(String name) {
-        for (TransactionSavepoint savepoint : savepoints) {
+        requireBlock();
+        for (int i = savepoints.size() - 1; i >= 0; i--) {
+            TransactionSavepoint savepoint = savepoints.get(i);
             if (name.equals(savepoint.name())) {
                 return savepoint;
             }

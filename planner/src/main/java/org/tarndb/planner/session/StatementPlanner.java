@@ -2,26 +2,19 @@ package org.tarndb.planner.session;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
-import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.statement.Insert.Overriding;
-import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.DmlPlanner;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.simple.PointQuery;
 import org.tarndb.planner.calcite.PlanContext;
 import org.tarndb.planner.calcite.QueryCompilation;
@@ -91,7 +84,7 @@ final class StatementPlanner {
         if (statement instanceof Copy node) {
             return CopyPlanner.plan(
                     node,
-                    new NameResolver(view.catalog(), searchPath),
+                    queryPlanner(searchPath, view, parameterTypes, execution).context(),
                     query -> plan(query, searchPath, view, parameterTypes, execution));
         }
         if (statement instanceof CreateView node) {
@@ -101,9 +94,9 @@ final class StatementPlanner {
         if (statement instanceof CreateTableAs node) {
             return planCreateTableAs(node, searchPath, view, parameterTypes, execution);
         }
-        rejectUnsupported(statement);
+
         QueryPlanner planner = queryPlanner(searchPath, view, parameterTypes, execution);
-        return statement instanceof Query query ? planQuery(query, planner) : new DmlPlanner(planner).plan(statement);
+        return statement instanceof Query query ? planQuery(query, planner) : DmlPlanner.plan(statement, planner);
     }
 
     private QueryPlanner queryPlanner(
@@ -151,32 +144,5 @@ final class StatementPlanner {
         }
         return new CreateTableAsPlan(node, source.parameterTypes(), (currentView, context) ->
                 (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
-    }
-
-    private static void rejectUnsupported(Statement statement) {
-        if (statement instanceof Merge) {
-            throw StatementErrors.unsupported("MERGE", statement);
-        }
-        if (statement instanceof Insert insert) {
-            rejectIfPresent("ON CONFLICT", insert.onConflict());
-            if (insert.overriding() != Overriding.UNSPECIFIED) {
-                throw StatementErrors.unsupported("OVERRIDING", insert);
-            }
-            rejectReturning(insert.returning());
-        } else if (statement instanceof Update update) {
-            rejectReturning(update.returning());
-        } else if (statement instanceof Delete delete) {
-            rejectReturning(delete.returning());
-        }
-    }
-
-    private static void rejectReturning(List<SelectItem> returning) {
-        rejectIfPresent("RETURNING", returning.isEmpty() ? null : returning.get(0));
-    }
-
-    private static void rejectIfPresent(String feature, @Nullable Node clause) {
-        if (clause != null) {
-            throw StatementErrors.unsupported(feature, clause);
-        }
     }
 }

@@ -119,7 +119,14 @@ final class ReferentialActions {
             }
             values[columns.get(i)] = references[i];
         }
-        target.update(table, key, current, table.layout().encode(values));
+        boolean generated = table.columns().stream().anyMatch(ColumnDef::isGenerated);
+        target.update(
+                table,
+                key,
+                current,
+                generated
+                        ? statement.transaction().evaluator().generate(statement.catalog(), table, values)
+                        : table.layout().encode(values));
     }
 
     private @Nullable Object[] newReferences(ForeignKeyMapping mapping, KeyRemoval removal) {

@@ -41,7 +41,16 @@ public final class LockKey {
         this.kind = kind;
         this.objectId = objectId;
         this.key = key;
-        this.hash = (31 * Arrays.hashCode(key) + Long.hashCode(objectId)) * 31 + kind.ordinal();
+        this.hash = (31 * hash(key) + Long.hashCode(objectId)) * 31 + kind.ordinal();
+    }
+
+    /** Computes FNV-1a. {@link Arrays#hashCode(byte[])} maps a million consecutive integers to only 23,000 values. */
+    private static int hash(byte[] key) {
+        int hash = 0x811C9DC5;
+        for (byte b : key) {
+            hash = (hash ^ (b & 0xFF)) * 0x01000193;
+        }
+        return hash;
     }
 
     public static LockKey table(long tableId) {

@@ -75,13 +75,11 @@ public final class LockTable {
         }
     }
 
-    /** Releases the owner's most recently acquired lock. The owner must not be waiting. */
-    public void releaseNewest(LockOwner owner) {
-        Grant newest = owner.takeNewest();
-        if (newest == null || owner.isWaiting()) {
-            throw TarnException.internal("cannot release the newest lock of " + owner.describe());
+    /** Releases the locks that the owner acquired after its first {@code count}. The owner must not be waiting. */
+    public void releaseAfter(LockOwner owner, int count) {
+        for (Grant newest; owner.heldCount() > count && (newest = owner.takeNewest()) != null; ) {
+            stripeOf(newest.entry().key()).release(newest);
         }
-        stripeOf(newest.entry().key()).release(newest);
     }
 
     /** Returns whether the owner holds the key in this mode or a stronger one. */

@@ -2,6 +2,7 @@ package org.tarndb.txn.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 
@@ -16,6 +17,11 @@ public interface RowEvaluator {
 
         @Override
         public @Nullable Object[] defaults(TableDef table, List<Integer> ordinals) {
+            throw noEvaluator(table);
+        }
+
+        @Override
+        public byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values) {
             throw noEvaluator(table);
         }
 
@@ -34,4 +40,7 @@ public interface RowEvaluator {
      */
     @Nullable
     Object[] defaults(TableDef table, List<Integer> ordinals);
+
+    /** Computes the generated columns of a row and encodes it. */
+    byte[] generate(Catalog catalog, TableDef table, @Nullable Object[] values);
 }

@@ -17,7 +17,7 @@ public record Delete(
         @Nullable Expression where,
         List<SelectItem> returning,
         Position position)
-        implements Statement {
+        implements DmlStatement {
     public Delete {
         using = List.copyOf(using);
         returning = List.copyOf(returning);

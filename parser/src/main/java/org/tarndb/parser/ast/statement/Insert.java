@@ -25,7 +25,7 @@ public record Insert(
         @Nullable ConflictClause onConflict,
         List<SelectItem> returning,
         Position position)
-        implements Statement {
+        implements DmlStatement {
     public Insert {
         columns = List.copyOf(columns);
         returning = List.copyOf(returning);

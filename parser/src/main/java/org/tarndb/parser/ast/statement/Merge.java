@@ -20,7 +20,7 @@ public record Merge(
         List<MergeBranch> branches,
         List<SelectItem> returning,
         Position position)
-        implements Statement {
+        implements DmlStatement {
     public Merge {
         branches = List.copyOf(branches);
         returning = List.copyOf(returning);

@@ -18,7 +18,7 @@ public record Update(
         @Nullable Expression where,
         List<SelectItem> returning,
         Position position)
-        implements Statement {
+        implements DmlStatement {
     public Update {
         assignments = List.copyOf(assignments);
         from = List.copyOf(from);

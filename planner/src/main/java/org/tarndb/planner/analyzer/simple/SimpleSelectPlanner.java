@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer.simple;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.LockClause;
@@ -78,6 +79,21 @@ public final class SimpleSelectPlanner {
         }
     }
 
+    /** Plans a source like {@link QueryPlanner#planSource}, or returns null if it needs the optimizer. */
+    public static @Nullable Plan planSource(Select select, QueryPlanner.SourceColumns columns, BindContext context) {
+        if (select.from().size() != 1 || !(select.from().get(0) instanceof NamedTable from)) {
+            return null;
+        }
+        TableDef table = context.names().requireTable(from.name());
+        RowScope row = RowScope.of(from, table);
+        SimpleSelectPlanner planner = new SimpleSelectPlanner(context, select, List.of());
+        try {
+            return planner.planScan(table, row, List.of(), () -> columns.bind(row, planner.binder(row, "UPDATE")));
+        } catch (NeedsOptimizer e) {
+            return null;
+        }
+    }
+
     private static boolean isPlain(Select node) {
         return node.from().size() <= 1
                 && !node.distinct()
@@ -100,7 +116,12 @@ public final class SimpleSelectPlanner {
         context.references().add(from, table.name());
         RowScope row = RowScope.of(from, table);
         PlannedQuery count = locks.isEmpty() && targets.isEmpty() ? planCount(table) : null;
-        return count != null ? count : planScan(table, row, locks);
+        if (count != null) {
+            return count;
+        }
+        List<OutputColumn> outputs = outputs(row);
+        Plan plan = planScan(table, row, locks, () -> OutputColumn.exprs(outputs));
+        return plan == null ? null : new PlannedQuery(plan, OutputColumn.columns(outputs));
     }
 
     private ExpressionBinder binder(RowScope row, String clause) {
@@ -140,24 +161,21 @@ public final class SimpleSelectPlanner {
                 new CountRows(table), List.of(new ResultColumn(label, label, SqlType.BIGINT, false, null)));
     }
 
-    private @Nullable PlannedQuery planScan(TableDef table, RowScope row, List<LockClause> locks) {
-        List<OutputColumn> outputs = outputs(row);
+    private @Nullable Plan planScan(
+            TableDef table, RowScope row, List<LockClause> locks, Supplier<List<Expr>> outputs) {
         Expr where =
                 select.where() == null ? Literal.TRUE : binder(row, "WHERE").bindCondition(select.where());
         KeyAccess access = chooseAccess(table, ScanConditions.of(Exprs.conjuncts(where), TableTerms.ofColumns(table)));
         if (access == null) {
             return null;
         }
-        List<Expr> values =
-                OutputColumn.exprs(outputs).stream().map(scanned::defer).toList();
+        List<Expr> values = outputs.get().stream().map(scanned::defer).toList();
         List<LockRows.Target> locked = LockClauses.resolve(locks, row, context, scanned::add);
         Plan plan = scan(table, access);
         if (!locked.isEmpty()) {
             plan = new LockRows(plan, locked);
         }
-        return new PlannedQuery(
-                Exprs.isIdentity(values, scanned.size()) ? plan : Project.of(plan, values),
-                OutputColumn.columns(outputs));
+        return Exprs.isIdentity(values, scanned.size()) ? plan : Project.of(plan, values);
     }
 
     /** Returns an access path that no other path can improve on. */

@@ -2,78 +2,154 @@ package org.tarndb.planner.command.copy;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.time.ZoneId;
-import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.analyzer.DefaultBinder;
+import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
-import org.tarndb.planner.exec.modify.TableDefaults;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** The plan for COPY FROM. */
+/**
+ * The plan for COPY FROM.
+ *
+ * @param ordinals the table column of each field
+ * @param defaults the default of every table column
+ * @param file the path, or null for STDIN
+ */
 record CopyFromPlan(
-        TableDef table, List<Integer> ordinals, @Nullable String file, CopyOptions options) implements DmlPlan {
+        RowAssembler target,
+        List<Integer> ordinals,
+        List<ColumnValue> defaults,
+        RowExpr filter,
+        @Nullable String file,
+        CopyOptions options,
+        List<SqlType> parameterTypes)
+        implements DmlPlan {
+    /** Bounds the memory that the client needs for the warnings about skipped rows. */
+    private static final int MAX_WARNINGS = 1000;
+
     @Override
-    public long run(StatementScope scope, StatementContext context) {
-        scope.rows().lockTable(table);
+    public Result run(StatementScope scope, StatementContext context) {
+        // Locking can restart the statement, which must happen before any input is consumed.
+        scope.rows().lockTable(target.table());
         try (Reader opened = file == null ? null : CopyFiles.open(file, options.encoding, context)) {
             Reader input = opened == null ? context.takeCopyInput() : opened;
-            return load(
-                    options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options),
-                    scope,
-                    context);
+            return new Loader(
+                            options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options),
+                            context)
+                    .load(scope);
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
     }
 
-    private long load(RecordReader records, StatementScope scope, StatementContext context) throws IOException {
-        RowAssembler assembler = new RowAssembler(table);
-        BitSet assigned = new BitSet();
-        ordinals.forEach(assigned::set);
-        TableDefaults defaults = new TableDefaults(assembler, assigned, DefaultBinder::require);
-        ZoneId zone = context.session().zone();
-        long count = 0;
-        String column = null;
-        try {
-            records.readHeader();
-            for (; records.next(); count++) {
-                context.cancellation().throwIfCancelled();
-                @Nullable
-                Object[] values = defaults.evaluate(Batch.of(new ColumnVector[0], 1), context)
-                        .valuesAt(0);
-                for (int i = 0; i < ordinals.size(); i++) {
-                    column = options.columns.get(i);
-                    SqlType type = table.columns().get(ordinals.get(i)).type();
-                    SqlType parsed = type.unconstrained();
-                    values[ordinals.get(i)] = assembler.assign(
-                            ordinals.get(i), Casts.cast(records.field(i), SqlType.VARCHAR, parsed, zone), parsed, zone);
-                }
-                column = null;
-                scope.rows().insert(table, assembler.encode(values));
-            }
-        } catch (TarnException e) {
-            throw e.wrap(
-                    e.code(),
-                    e.primaryMessage() + " (COPY " + table.name().name() + ", line " + records.line()
-                            + (column == null ? "" : ", column " + column) + ")");
-        }
-        return count;
-    }
-
     @Override
     public List<String> explain(Explainer explainer) {
-        return List.of("Copy " + table.name());
+        return List.of("Copy " + target.table().name());
+    }
+
+    /** One execution. */
+    private final class Loader {
+        private final RecordReader records;
+        private final StatementContext context;
+        private final List<ColumnValue> omitted = defaults.stream()
+                .filter(value -> !ordinals.contains(value.ordinal()))
+                .toList();
+        /** The name of the column that is being converted, for errors. */
+        private @Nullable String column;
+
+        private long skipped;
+
+        Loader(RecordReader records, StatementContext context) {
+            this.records = records;
+            this.context = context;
+        }
+
+        Result load(StatementScope scope) throws IOException {
+            TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
+            try {
+                records.readHeader();
+                while (records.next()) {
+                    context.cancellation().throwIfCancelled();
+                    @Nullable Object[] row = new @Nullable Object[defaults.size()];
+                    if (convert(row) && filter.test(ordinal -> row[ordinal], context)) {
+                        writer.insert(row);
+                        scope.rows().checkUniqueKeys(); // Only now is the line of a duplicate known.
+                    }
+                }
+            } catch (TarnException e) {
+                throw e.wrap(e.code(), locate(e));
+            }
+            if (skipped > 0 && !options.logVerbosity.equals("silent")) {
+                context.warn(skipped + (skipped == 1 ? " row was" : " rows were")
+                        + " skipped due to data type incompatibility");
+            }
+            return writer.result();
+        }
+
+        /** Fills a row from the current record. Returns false if the record is skipped. */
+        private boolean convert(@Nullable Object[] row) {
+            for (int i = 0; i < ordinals.size(); i++) {
+                column = options.columns.get(i);
+                boolean valid = convertField(i, ordinals.get(i), row);
+                column = null;
+                if (!valid) {
+                    return false;
+                }
+            }
+            for (ColumnValue value : omitted) {
+                target.assign(value, unused -> null, row, context);
+            }
+            return true;
+        }
+
+        private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
+            String field = records.field(index);
+            if (records.isDefault(index)) {
+                if (target.table().columns().get(ordinal).defaultSql() == null) {
+                    throw RecordReader.badFormat("unexpected default marker for a column without a default");
+                }
+                target.assign(defaults.get(ordinal), unused -> null, row, context);
+            } else if (field != null) {
+                CopyFiles.requireDecoded(field, options.encoding);
+                try {
+                    row[ordinal] = target.assign(
+                            ordinal, field, SqlType.VARCHAR, context.session().zone());
+                } catch (TarnException e) { // The cause is the same error without the column name.
+                    skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private void skipOrThrow(TarnException error) {
+            if (options.rejectLimit == 0 || !error.code().sqlState().startsWith("22")) {
+                throw error;
+            }
+            if (++skipped > options.rejectLimit) {
+                throw error.wrap(
+                        ErrorCode.INVALID_TEXT_REPRESENTATION,
+                        "skipped more than REJECT_LIMIT (" + options.rejectLimit
+                                + ") rows due to data type incompatibility");
+            }
+            if (skipped <= MAX_WARNINGS && options.logVerbosity.equals("verbose")) {
+                context.warn("skipping row: " + locate(error));
+            }
+        }
+
+        private String locate(TarnException error) {
+            return error.primaryMessage() + " (COPY " + target.table().name().name() + ", line " + records.line()
+                    + (column == null ? "" : ", column " + column) + ")";
+        }
     }
 }

@@ -1,8 +1,11 @@
 package org.tarndb.planner.command.copy;
 
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -11,42 +14,55 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Copy;
-import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.dml.TargetTable;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
 
 /** Planner for COPY. */
 public final class CopyPlanner {
     private CopyPlanner() {}
 
     /** Plans a statement. {@code queries} plans the source of COPY TO. */
-    public static StatementPlan plan(Copy node, NameResolver names, Function<Query, StatementPlan> queries) {
+    public static StatementPlan plan(Copy node, BindContext context, Function<Query, StatementPlan> queries) {
         QualifiedName name = node.table();
         if (name == null) {
             return copyTo(node, queries.apply(Objects.requireNonNull(node.query())));
         }
-        TableDef table = names.requireTable(name);
-        List<Identifier> columns = node.columns().isEmpty()
-                ? table.columns().stream()
-                        .filter(column -> !column.isGenerated())
-                        .map(column -> new Identifier(column.name(), true, name.position()))
-                        .toList()
-                : node.columns();
-        List<Integer> ordinals = columns.stream()
-                .map(column -> NameResolver.requireColumn(table, column))
+        TableDef table = context.names().requireTable(name);
+        TargetTable target = new TargetTable(table, context);
+        List<Integer> ordinals = target.ordinals(node.columns()).stream()
+                .filter(ordinal -> !table.columns().get(ordinal).isGenerated())
+                .toList();
+        if (ordinals.size() < node.columns().size()) {
+            throw errorAt(node, ErrorCode.INVALID_COLUMN_REFERENCE, "generated columns cannot be used in COPY");
+        }
+        List<String> columns = ordinals.stream()
+                .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         if (node.from()) {
-            CopyOptions options =
-                    new CopyOptions(node, columns.stream().map(Identifier::text).toList());
-            if (node.where() != null || options.defaultText != null || options.rejectLimit > 0) {
-                throw StatementErrors.unsupported("COPY with WHERE, DEFAULT or ON_ERROR", node);
-            }
-            return new CopyFromPlan(table, ordinals, node.file(), options);
+            RowExpr filter = filter(node.where(), table, context);
+            return new CopyFromPlan(
+                    target.assembler(),
+                    ordinals,
+                    target.ordinals(List.of()).stream().map(target::defaultOf).toList(),
+                    filter,
+                    node.file(),
+                    new CopyOptions(node, columns),
+                    context.parameters().toList());
         }
         List<Expression> values = columns.stream()
-                .<Expression>map(column -> new ColumnReference(QualifiedName.of(column), column.position()))
+                .<Expression>map(column -> new ColumnReference(
+                        QualifiedName.of(new Identifier(column, true, name.position())), name.position()))
                 .toList();
         return copyTo(
                 node,
@@ -60,5 +76,20 @@ public final class CopyPlanner {
                 node.file(),
                 new CopyOptions(
                         node, source.columns().stream().map(ResultColumn::label).toList()));
+    }
+
+    private static RowExpr filter(@Nullable Expression where, TableDef table, BindContext context) {
+        if (where == null) {
+            return RowExpr.TRUE;
+        }
+        Expr condition = new ExpressionBinder(context, RowScope.of(table, null), "COPY FROM WHERE conditions")
+                .bindCondition(where);
+        if (Exprs.contains(
+                condition,
+                part -> part instanceof ColumnRef column
+                        && table.columns().get(column.index()).isGenerated())) {
+            throw StatementErrors.unsupported("a generated column in a COPY FROM WHERE condition", where);
+        }
+        return new RowExpr(condition);
     }
 }

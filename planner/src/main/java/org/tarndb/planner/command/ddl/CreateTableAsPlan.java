@@ -1,10 +1,14 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -56,16 +60,20 @@ public final class CreateTableAsPlan implements CommandPlan {
 
     @Override
     public @Nullable Rows run(SessionControl session) {
-        DdlContext.run(session, ddl -> {
-            TableName name = ddl.nameForCreate(node.name(), node.temporary());
-            if (ddl.reserve(name, node.ifNotExists())) {
-                create(name, ddl);
-            }
-        });
-        return null;
+        return execute(session).rows();
     }
 
-    private void create(TableName name, DdlContext ddl) {
+    @Override
+    public Result execute(SessionControl session) {
+        AtomicLong count = new AtomicLong();
+        DdlContext.run(session, ddl -> {
+            TableName name = ddl.nameForCreate(node.name(), node.temporary());
+            count.set(ddl.reserve(name, node.ifNotExists()) ? create(name, ddl) : 0);
+        });
+        return Result.ofCount(count.get());
+    }
+
+    private long create(TableName name, DdlContext ddl) {
         StatementScope scope = ddl.scope();
         StatementContext context = ddl.session().context();
         QueryPlan query = planner.plan(scope.view(), context);
@@ -80,24 +88,19 @@ public final class CreateTableAsPlan implements CommandPlan {
         TableCommands.setOnCommit(ddl, table, node.onCommit());
         if (node.withData()) {
             try (Rows rows = query.open(scope.view(), context)) {
-                insertRows(table, rows, scope, context);
+                return insertRows(table, rows, scope, context);
             }
         }
+        return 0;
     }
 
-    private static void insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {
-        RowAssembler assembler = new RowAssembler(table);
-        int count = table.columns().size();
+    private static long insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {
+        TableWriter writer =
+                new TableWriter(TableModify.insertInto(new RowAssembler(table, List.of())), scope, context);
+
         while (rows.next()) {
-            @Nullable Object[] values = new @Nullable Object[count];
-            for (int i = 0; i < count; i++) {
-                values[i] = assembler.assign(
-                        i,
-                        rows.get(i),
-                        rows.columns().get(i).type(),
-                        context.session().zone());
-            }
-            scope.rows().insert(table, assembler.encode(values));
+            writer.insert(rows.toArray());
         }
+        return writer.result().updateCount();
     }
 }

@@ -2,7 +2,12 @@ package org.tarndb.planner.exec.modify;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -12,15 +17,19 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * Converter from values to a table's row format. It applies store assignment and enforces NOT NULL. Immutable and
+ * Converter from values to a table's row format. It applies assignment casts, computes generated columns
+ * and enforces NOT NULL. Immutable and
  * thread-safe.
  */
 public final class RowAssembler {
     private final TableDef table;
     private final ColumnDef[] columns;
     private final String[] labels;
+    private final List<ColumnValue> generated;
 
-    public RowAssembler(TableDef table) {
+    /** Creates an assembler. The column references in {@code generated} are ordinals. */
+    public RowAssembler(TableDef table, List<ColumnValue> generated) {
+        this.generated = List.copyOf(generated);
         this.table = table;
         List<ColumnDef> defs = table.columns();
         this.columns = defs.toArray(new ColumnDef[0]);
@@ -36,15 +45,12 @@ public final class RowAssembler {
      * Converts a value to the type of a column.
      *
      * @param zone the session time zone
-     * @throws TarnException NOT_NULL_VIOLATION, or a conversion error such as STRING_TOO_LONG, NUMERIC_OUT_OF_RANGE or
-     *     INVALID_CAST
+     * @throws TarnException a conversion error such as STRING_TOO_LONG or NUMERIC_OUT_OF_RANGE
      */
     public @Nullable Object assign(int ordinal, @Nullable Object value, SqlType from, ZoneId zone) {
         ColumnDef column = columns[ordinal];
         if (value == null) {
-            if (!column.nullable()) {
-                throw notNull(ordinal);
-            }
+
             return null;
         }
         return fits(value, from, column.type())
@@ -53,12 +59,28 @@ public final class RowAssembler {
     }
 
     /**
-     * Returns whether the conversion is independent of the session time zone, so that a constant can be converted at
-     * planning time.
-     */
-    public boolean isIndependentOfZone(int ordinal, SqlType from) {
-        return (from.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE)
-                == (columns[ordinal].type().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE);
+     * Evaluates an expression and stores the converted result in {@code row}. */
+    public void assign(ColumnValue column, RowExpr.Input input, @Nullable Object[] row, EvaluationContext context) {
+        int ordinal = column.ordinal();
+        Expr expr = column.value().source();
+        ZoneId zone = context.session().zone();
+        if (expr instanceof ParameterRef parameter
+                && isAlike(parameter.type().kind(), columns[ordinal].type().kind())) {
+            // Skips the cast to the parameter's type, which would not change the result.
+            Parameters parameters = context.parameters();
+            row[ordinal] = assign(
+                    ordinal,
+                    parameters.value(parameter.index()),
+                    Objects.requireNonNull(parameters.type(parameter.index())),
+                    zone);
+        } else {
+            row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), zone);
+        }
+    }
+
+    private static boolean isAlike(TypeKind parameter, TypeKind column) {
+        return (parameter == column && column != TypeKind.ARRAY)
+                || (parameter == TypeKind.BIGINT && column.isInteger());
     }
 
     /**
@@ -74,12 +96,20 @@ public final class RowAssembler {
                 };
     }
 
-    /** Encodes a row whose values have already been converted with {@link #assign}. */
-    public byte[] encode(@Nullable Object[] values) {
+    /** Fills in the generated columns of a row of converted values, and encodes it. Throws NOT_NULL_VIOLATION. */
+    public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
+        for (ColumnValue column : generated) {
+            assign(column, ordinal -> values[ordinal], values, context);
+        }
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == null && !columns[i].nullable()) {
+                throw notNull(i);
+            }
+        }
         return table.layout().encode(values);
     }
 
-    TarnException notNull(int ordinal) {
+    private TarnException notNull(int ordinal) {
         return new TarnException(
                 ErrorCode.NOT_NULL_VIOLATION,
                 "null value in column \"" + columns[ordinal].name() + "\" of table \"" + table.name()

@@ -1,7 +1,5 @@
-/**
- * Execution of INSERT, UPDATE, DELETE and row locking. DML plans read their source one batch at a time, apply store
- * assignment, defaults and NOT NULL checks, and write to a {@link org.tarndb.txn.StatementScope}.
- */
+/** Row modification and row locking. {@link org.tarndb.planner.exec.modify.TableModify} is the plan for every statement
+ * that writes rows. */
 @NullMarked
 package org.tarndb.planner.exec.modify;
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 
@@ -19,5 +20,11 @@ public non-sealed interface CommandPlan extends StatementPlan {
     @Override
     default List<String> explain(Explainer explainer) {
         return List.of(command());
+    }
+
+    /** Executes the command like {@link #run}, and also returns its update count. */
+    default Result execute(SessionControl session) {
+        Rows rows = run(session);
+        return rows == null ? Result.ofCount(0) : Result.ofRows(rows);
     }
 }

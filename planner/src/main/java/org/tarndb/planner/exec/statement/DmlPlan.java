@@ -1,14 +1,15 @@
 package org.tarndb.planner.exec.statement;
 
+import org.tarndb.planner.api.Result;
 import org.tarndb.txn.StatementScope;
 
-/** The plan for INSERT, UPDATE or DELETE. */
+/** The plan for a statement that writes rows. */
 public non-sealed interface DmlPlan extends StatementPlan {
     /**
      * Executes the statement. If the statement is restarted, this method is called again with a new scope.
      *
      * @param scope a scope whose catalog is the one used for planning
-     * @return the number of affected rows
+     * @return the rows of RETURNING, or else the number of affected rows
      */
-    long run(StatementScope scope, StatementContext context);
+    Result run(StatementScope scope, StatementContext context);
 }

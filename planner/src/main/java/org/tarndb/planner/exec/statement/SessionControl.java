@@ -65,7 +65,7 @@ public interface SessionControl {
 
     void rollback();
 
-    /** Sets a savepoint, replacing any savepoint with the same name. */
+    /** Sets a savepoint, which hides any older one with the same name. */
     void setSavepoint(String name);
 
     /** Rolls back to a savepoint. Throws INVALID_SAVEPOINT if it does not exist. */

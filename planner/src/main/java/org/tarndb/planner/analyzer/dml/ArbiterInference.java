@@ -1,0 +1,124 @@
+package org.tarndb.planner.analyzer.dml;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.Insert.ConflictClause;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.txn.Upsert;
+
+/** The choice of the unique keys that an ON CONFLICT clause refers to. */
+final class ArbiterInference {
+    private final TableDef table;
+    private final BindContext context;
+    private final RowScope row;
+
+    ArbiterInference(TableDef table, BindContext context) {
+        this.table = table;
+        this.context = context;
+        this.row = RowScope.of(table, null);
+    }
+
+    /**
+     * Returns the arbiters, or null if the clause has no conflict target. They include indexes that queries cannot use
+     * yet, because an index that the transaction itself has created is complete. Execution makes that distinction.
+     */
+    Upsert.@Nullable Arbiters infer(ConflictClause clause, RowScope scope) {
+        if (clause.constraint() != null) {
+            return named(clause.constraint());
+        }
+        if (clause.keys().isEmpty()) {
+            if (!clause.updates().isEmpty()) {
+                throw errorAt(
+                                clause,
+                                ErrorCode.SYNTAX_ERROR,
+                                "ON CONFLICT DO UPDATE requires inference specification or constraint name")
+                        .withHint("For example, ON CONFLICT (column_name).");
+            }
+            return null;
+        }
+        ExpressionBinder binder = new ExpressionBinder(context, scope, "index expressions");
+        Set<Expr> keys = normalize(clause.keys().stream().map(binder::bind));
+        List<Expr> conditions =
+                clause.predicate() == null ? List.of() : Exprs.conjuncts(binder.bindCondition(clause.predicate()));
+        Upsert.Arbiters arbiters = arbiters(
+                keys.equals(normalize(table.primaryKey().stream().map(this::column))),
+                index -> matches(index, keys, conditions));
+        if (isEmpty(arbiters)) {
+            throw StatementErrors.locate(clause, Upsert.noArbiter());
+        }
+        return arbiters;
+    }
+
+    private Upsert.Arbiters named(Identifier name) {
+        if (!table.hasConstraint(name.text())) {
+            throw errorAt(
+                    name,
+                    ErrorCode.UNDEFINED_OBJECT,
+                    "constraint \"" + name + "\" for " + table.describe() + " does not exist");
+        }
+        Upsert.Arbiters arbiters = arbiters(
+                table.hasPrimaryKey() && table.primaryKeyName().equals(name.text()),
+                index -> index.name().equals(name.text()));
+        if (isEmpty(arbiters)) {
+            throw errorAt(
+                    name, ErrorCode.WRONG_OBJECT_TYPE, "constraint in ON CONFLICT clause has no associated index");
+        }
+        return arbiters;
+    }
+
+    private Upsert.Arbiters arbiters(boolean primaryKey, Predicate<IndexDef> filter) {
+        return new Upsert.Arbiters(
+                primaryKey,
+                table.indexes().stream()
+                        .filter(IndexDef::unique)
+                        .filter(filter)
+                        .map(IndexDef::id)
+                        .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    private static boolean isEmpty(Upsert.Arbiters arbiters) {
+        return !arbiters.primaryKey() && arbiters.indexIds().isEmpty();
+    }
+
+    private boolean matches(IndexDef index, Set<Expr> keys, List<Expr> conditions) {
+        String predicate = index.shape().predicate();
+        return keys.equals(normalize(index.columns().stream()
+                        .map(part -> part.expression() == null ? column(part.ordinal()) : bind(part.expression()))))
+                && (predicate == null
+                        || new ImplicationProver(TableTerms.ofColumns(table))
+                                .implies(conditions, Exprs.conjuncts(bind(predicate))));
+    }
+
+    private Expr column(int ordinal) {
+        return new ColumnRef(ordinal, table.columns().get(ordinal).type(), true);
+    }
+
+    private Expr bind(String sql) {
+        return context.inStoredSql(() ->
+                new ExpressionBinder(context, row, "index expressions").bind(new SqlParser().parseExpression(sql)));
+    }
+
+    private static Set<Expr> normalize(Stream<Expr> keys) {
+        return keys.map(NormalForm::of).collect(Collectors.toSet());
+    }
+}

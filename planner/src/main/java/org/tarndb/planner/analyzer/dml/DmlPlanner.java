@@ -1,0 +1,250 @@
+package org.tarndb.planner.analyzer.dml;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Insert.ConflictClause;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.modify.TableModify.Action;
+import org.tarndb.planner.exec.modify.TableModify.OnConflict;
+import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+
+/** The planner that turns one INSERT, UPDATE, DELETE or MERGE into a {@link TableModify}. */
+public final class DmlPlanner {
+    private final QueryPlanner planner;
+    private final TableDef table;
+    private final TargetTable target;
+    private final NamedTable reference;
+    private final List<SelectItem> returningItems;
+
+    private List<Action> actions = List.of();
+    private @Nullable OnConflict onConflict;
+    private List<OutputColumn> returning = List.of();
+
+    private DmlPlanner(QueryPlanner planner, DmlStatement node) {
+        QualifiedName name = node.table();
+        Identifier alias = node.alias();
+        this.planner = planner;
+        this.table = planner.context().names().requireWritable(name);
+        this.target = new TargetTable(table, planner.context());
+        this.returningItems = node.returning();
+        Position position = name.position();
+        // The schema keeps a common table expression of the same name from hiding the table.
+        QualifiedName qualified = new QualifiedName(
+                List.of(new Identifier(table.name().schema(), true, position), name.last()), position);
+        this.reference = new NamedTable(
+                qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
+    }
+
+    /** Plans a statement. Throws FEATURE_NOT_SUPPORTED if it is of another kind. */
+    public static TableModify plan(Statement statement, QueryPlanner planner) {
+        if (statement instanceof WithStatement node) {
+            planner.with(node.with());
+            return plan(node.body(), planner);
+        }
+        if (statement instanceof Insert node) {
+            return new DmlPlanner(planner, node).insert(node);
+        }
+        if (statement instanceof Update node) {
+            return new DmlPlanner(planner, node).update(node);
+        }
+        if (statement instanceof Delete node) {
+            return new DmlPlanner(planner, node).delete(node);
+        }
+        if (statement instanceof Merge node) {
+            return new DmlPlanner(planner, node).merge(node);
+        }
+        throw StatementErrors.unsupported("this statement", statement);
+    }
+
+    private TableModify insert(Insert node) {
+        RowScope row = RowScope.of(table, node.alias());
+        ModifyScope scope = new ModifyScope(row, row.relations().get(0));
+        Query query = node.source();
+        Plan source = null;
+        if (query == null) {
+            actions = List.of(insertAction(node, 0, (i, column) -> null, node));
+        } else if (query instanceof Values values) {
+            source = insertValues(node, values.rows(), scope);
+        } else {
+            source = insertQuery(node, query, scope);
+        }
+        if (node.onConflict() != null) {
+            onConflict = bindOnConflict(node.onConflict(), scope);
+        }
+        bindReturning(scope, Operation.INSERT);
+        return finish(Operation.INSERT, source);
+    }
+
+    /** Creates one action per row. Returns a source only for a single row that calls a set-returning function. */
+    private @Nullable Plan insertValues(Insert node, List<RowConstructor> rows, ModifyScope scope) {
+        List<Expression> first = rows.get(0).values();
+        if (rows.size() == 1
+                && first.stream()
+                        .anyMatch(value ->
+                                value instanceof FunctionCall call && CallKind.of(call) == CallKind.SET_RETURNING)) {
+            return insertQuery(node, Select.of(first, List.of(), null, node.position()), scope);
+        }
+        ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
+        actions = new ArrayList<>();
+        for (RowConstructor row : rows) {
+            if (row.values().size() != first.size()) {
+                throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
+            }
+            actions.add(insertAction(
+                    node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row));
+        }
+        return null;
+    }
+
+    private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
+        List<@Nullable ColumnDef> columns = new ArrayList<>();
+        target.ordinals(node.columns()).forEach(ordinal -> columns.add(target.column(ordinal)));
+        Plan source = planner.plan(query, columns).plan();
+        List<SqlType> types = source.outputTypes();
+        actions = List.of(insertAction(node, types.size(), (i, column) -> scope.sourceColumn(i, types.get(i)), query));
+        return source instanceof WithSubPlans root ? root.input() : source;
+    }
+
+    private Action insertAction(Insert node, int width, TargetTable.ValueBinder values, Node row) {
+        return new Action(
+                Action.Kind.INSERT,
+                RowExpr.TRUE,
+                target.insertValues(node.columns(), node.overriding(), width, values, row));
+    }
+
+    private OnConflict bindOnConflict(ConflictClause clause, ModifyScope scope) {
+        Action action = new Action(Action.Kind.NOTHING, RowExpr.TRUE, List.of());
+        if (!clause.updates().isEmpty()) {
+            ExpressionBinder binder = planner.binder(scope.withExcluded(), "ON CONFLICT");
+            List<ColumnValue> values = target.updateValues(clause.updates(), binder, scope::beforeChange);
+            action = new Action(
+                    Action.Kind.UPDATE,
+                    clause.where() == null
+                            ? RowExpr.TRUE
+                            : new RowExpr(scope.beforeChange(binder.bindCondition(clause.where()))),
+                    values);
+        }
+        return new OnConflict(new ArbiterInference(table, planner.context()).infer(clause, scope.from()), action);
+    }
+
+    private TableModify update(Update node) {
+        return modify(
+                Operation.UPDATE,
+                joinedWith(node.from()),
+                node.where(),
+                (scope, binder) -> List.of(new Action(
+                        Action.Kind.UPDATE,
+                        RowExpr.TRUE,
+                        target.updateValues(node.assignments(), binder, scope::computeInSource))));
+    }
+
+    private TableModify delete(Delete node) {
+        return modify(
+                Operation.DELETE,
+                joinedWith(node.using()),
+                node.where(),
+                (scope, binder) -> List.of(new Action(Action.Kind.DELETE, RowExpr.TRUE, List.of())));
+    }
+
+    private TableModify merge(Merge node) {
+        return modify(
+                Operation.MERGE,
+                List.of(MergeBinder.join(node, reference)),
+                null,
+                (scope, binder) -> new MergeBinder(planner, target, scope).bind(node.branches()));
+    }
+
+    private List<TableReference> joinedWith(List<TableReference> others) {
+        return Stream.concat(Stream.of(reference), others.stream()).toList();
+    }
+
+    /** Plans a statement whose source reads the target table. */
+    private TableModify modify(
+            Operation operation,
+            List<TableReference> from,
+            @Nullable Expression where,
+            BiFunction<ModifyScope, ExpressionBinder, List<Action>> bindActions) {
+        Plan source = planner.planSource(Select.of(List.of(), from, where, reference.position()), (row, binder) -> {
+            ModifyScope scope = new ModifyScope(
+                    row,
+                    row.relations().stream()
+                            .filter(item -> reference.equals(item.source()))
+                            .findFirst()
+                            .orElseThrow());
+            actions = bindActions.apply(scope, binder);
+            bindReturning(scope, operation);
+            return scope.sourceColumns();
+        });
+        return finish(operation, source);
+    }
+
+    private void bindReturning(ModifyScope scope, Operation operation) {
+        if (!returningItems.isEmpty()) {
+            returning = planner
+                    .binder(scope.forReturning(operation == Operation.MERGE), "RETURNING")
+                    .bindSelectList(returningItems)
+                    .stream()
+                    .map(column -> column.withExpr(scope.afterChange(column.expr())))
+                    .toList();
+        }
+    }
+
+    private TableModify finish(Operation operation, @Nullable Plan source) {
+        List<SubPlan> subPlans = planner.subPlans();
+        Plan operators = subPlans.isEmpty()
+                ? source
+                : new WithSubPlans(source != null ? source : new ValuesScan(List.of(List.of()), List.of()), subPlans);
+        return new TableModify(
+                operation,
+                target.assembler(),
+                operators,
+                List.copyOf(actions),
+                onConflict,
+                OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
+                OutputColumn.columns(returning),
+                planner.context().parameters().toList());
+    }
+}

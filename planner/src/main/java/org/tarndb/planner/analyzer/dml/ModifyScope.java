@@ -1,0 +1,124 @@
+package org.tarndb.planner.analyzer.dml;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.exec.modify.ModifyLayout;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.type.SqlType;
+
+/** The names that a data-modifying statement can use, and their translation to a {@link ModifyLayout}. */
+final class ModifyScope {
+    private final RowScope from;
+    private final Relation target;
+    private final ModifyLayout layout;
+    private final Projection source = new Projection();
+
+    /** Creates a scope in which {@code target}, an item of {@code from}, is the modified table. */
+    ModifyScope(RowScope from, Relation target) {
+        this.from = from;
+        this.target = target;
+        this.layout = new ModifyLayout(target.columns().size());
+        source.addAll(target.hidden());
+    }
+
+    RowScope from() {
+        return from;
+    }
+
+    Relation target() {
+        return target;
+    }
+
+    /** Returns the outputs that the source plan must have for the expressions translated so far. */
+    List<Expr> sourceColumns() {
+        return source.expressions();
+    }
+
+    /** Returns a reference to an output of the source plan. */
+    Expr sourceColumn(int index, SqlType type) {
+        return new ColumnRef(layout.source(index), type, true);
+    }
+
+    /** Moves an expression into the source plan, where it is vectorized and its subqueries can become joins. */
+    Expr computeInSource(Expr expr) {
+        return Exprs.remapColumns(source.referenceSeparately(expr), layout::source);
+    }
+
+    /** Translates an expression that is evaluated before the change. */
+    Expr beforeChange(Expr expr) {
+        return translate(expr, ModifyLayout.OLD);
+    }
+
+    Expr afterChange(Expr expr) {
+        return translate(expr, ModifyLayout.RETURNED);
+    }
+
+    private Expr translate(Expr expr, int targetImage) {
+        List<Integer> targetIndexes = target.columns().stream()
+                .map(column -> ((ColumnRef) column.expr()).index())
+                .toList();
+        return Exprs.replaceColumns(expr, column -> {
+            if (column.index() >= from.width()) {
+                return Exprs.remapColumns(column, index -> index - from.width());
+            }
+            // A whole-row reference tests a hidden column to see whether the row exists.
+            if (targetImage == ModifyLayout.RETURNED && target.hidden().contains(column)) {
+                return Literal.TRUE;
+            }
+            int ordinal = targetIndexes.indexOf(column.index());
+            return ordinal < 0
+                    ? computeInSource(column)
+                    : Exprs.remapColumns(column, index -> layout.column(targetImage, ordinal));
+        });
+    }
+
+    /** Returns the names for ON CONFLICT DO UPDATE. */
+    RowScope withExcluded() {
+        return copy().add(image("excluded", ModifyLayout.NEW), false);
+    }
+
+    /** Returns the names for RETURNING. A table named {@code old} or {@code new} hides that image. */
+    RowScope forReturning(boolean merge) {
+        RowScope scope = copy();
+        for (Relation image : List.of(image("old", ModifyLayout.OLD), image("new", ModifyLayout.NEW))) {
+            if (from.relations().stream().noneMatch(item -> Objects.equals(item.name(), image.name()))) {
+                scope.add(image, true);
+            }
+        }
+        OutputColumn action = OutputColumn.of("action", extra(layout.action(), SqlType.TEXT));
+        return merge
+                ? scope.add(
+                        new Relation(ExpressionBinder.MERGE_ACTION, null, null, null, List.of(action), List.of()), true)
+                : scope;
+    }
+
+    private RowScope copy() {
+        RowScope scope = new RowScope();
+        scope.append(from, false);
+        return scope;
+    }
+
+    private Relation image(String name, int image) {
+        List<OutputColumn> columns = new ArrayList<>();
+        for (OutputColumn column : target.columns()) {
+            columns.add(column.withExpr(
+                    extra(layout.column(image, columns.size()), column.expr().type())));
+        }
+        return new Relation(
+                name, null, null, null, columns, List.of(extra(layout.column(image, columns.size()), SqlType.BOOLEAN)));
+    }
+
+    /** Numbers a value that is not in FROM after those that are. */
+    private Expr extra(int layoutIndex, SqlType type) {
+        return new ColumnRef(from.width() + layoutIndex, type, true);
+    }
+}

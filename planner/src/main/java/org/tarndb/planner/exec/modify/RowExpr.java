@@ -1,0 +1,63 @@
+package org.tarndb.planner.exec.modify;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+
+/** An expression compiled for one row at a time. Immutable and thread-safe. */
+public final class RowExpr {
+    public static final RowExpr TRUE = new RowExpr(Literal.TRUE);
+
+    /** The values that column references read. */
+    @FunctionalInterface
+    public interface Input {
+        @Nullable
+        Object get(int column);
+    }
+
+    private final Expr source;
+    private final List<ColumnRef> columns = new ArrayList<>(0);
+    private final CompiledExpr compiled;
+
+    public RowExpr(Expr source) {
+        this.source = source;
+        this.compiled = ExprCompiler.compile(Exprs.replaceColumns(source, column -> {
+            columns.add(column);
+            return new ColumnRef(columns.size() - 1, column.type(), column.nullable());
+        }));
+    }
+
+    Expr source() {
+        return source;
+    }
+
+    /** Returns whether a condition is true. */
+    public boolean test(Input input, EvaluationContext context) {
+        return Boolean.TRUE.equals(evaluate(input, context));
+    }
+
+    @Nullable
+    Object evaluate(Input input, EvaluationContext context) {
+        if (source instanceof Literal literal) {
+            return literal.value();
+        }
+        if (source instanceof ColumnRef column) {
+            return input.get(column.index());
+        }
+        ColumnVector[] vectors = new ColumnVector[columns.size()];
+        for (int i = 0; i < vectors.length; i++) {
+            ColumnRef column = columns.get(i);
+            vectors[i] = ColumnVector.constant(column.type().representation(), input.get(column.index()), 1);
+        }
+        return compiled.evaluate(Batch.of(vectors, 1), context).get(0);
+    }
+}

@@ -1,0 +1,92 @@
+package org.tarndb.planner.exec.modify;
+
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Upsert;
+
+/**
+ * The plan that writes rows to a table. For each source row, MERGE performs the first action whose condition is true,
+ * and the other statements perform every action. {@code INSERT ... VALUES} has one action per row, so that it runs
+ * without operators. Expressions use the numbering of {@link ModifyLayout}.
+ *
+ * @param operators the source, or null for one row without columns. Except for INSERT, its first two columns are the
+ *     encoded key and contents of the target row. It does not see the statement's own changes.
+ * @param returning the expression for each of {@code columns}
+ */
+public record TableModify(
+        Operation operation,
+        RowAssembler target,
+        @Nullable Plan operators,
+        List<Action> actions,
+        @Nullable OnConflict onConflict,
+        List<RowExpr> returning,
+        List<ResultColumn> columns,
+        List<SqlType> parameterTypes)
+        implements DmlPlan {
+    /** The kind of statement. */
+    public enum Operation {
+        INSERT,
+        UPDATE,
+        DELETE,
+        MERGE
+    }
+
+    /** A conditional change to one row. */
+    public record Action(Kind kind, RowExpr condition, List<ColumnValue> values) {
+        public enum Kind {
+            INSERT,
+            UPDATE,
+            DELETE,
+            NOTHING
+        }
+    }
+
+    /** The action that replaces a conflicting insert. Null arbiters stand for all unique keys. */
+    public record OnConflict(Upsert.@Nullable Arbiters arbiters, Action action) {}
+
+    /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
+    public static TableModify insertInto(RowAssembler target) {
+        return new TableModify(Operation.INSERT, target, null, List.of(), null, List.of(), List.of(), List.of());
+    }
+
+    @Override
+    public Result run(StatementScope scope, StatementContext context) {
+        if (operators == null) {
+            TableWriter writer = new TableWriter(this, scope, context);
+            writer.process(new Object[0]);
+            return writer.result();
+        }
+        ExecutionContext execution = context.execution(scope);
+        TableWriter writer = new TableWriter(this, scope, execution);
+        try (Operator rows = operators.open(execution)) {
+            for (Batch batch; (batch = rows.next()) != null; ) {
+                for (int row = 0; row < batch.size(); row++) {
+                    writer.process(batch.row(row));
+                }
+            }
+        }
+        return writer.result();
+    }
+
+    @Override
+    public List<String> explain(Explainer explainer) {
+        String name = operation.name();
+        String headline = name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + " "
+                + target.table().name() + (onConflict == null ? "" : " ON CONFLICT DO " + onConflict.action.kind);
+        return operators == null
+                ? List.of(headline, "  Values (" + actions.size() + " rows)")
+                : explainer.format(headline, operators);
+    }
+}

@@ -1,0 +1,178 @@
+package org.tarndb.planner.exec.modify;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.exec.MemoryBudget;
+import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.exec.modify.TableModify.Action;
+import org.tarndb.planner.exec.modify.TableModify.OnConflict;
+import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.RowWriter;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Upsert;
+
+/** One execution of a {@link TableModify}. Not thread-safe. */
+public final class TableWriter {
+    private static final int KEY = 0;
+    private static final int ROW = 1;
+
+    private final TableModify plan;
+    private final TableDef table;
+    private final RowWriter rows;
+    private final EvaluationContext context;
+    private final @Nullable Upsert upsert;
+    private final @Nullable ResultBuffer returned;
+    private final CurrentRow current;
+    private long count;
+
+    public TableWriter(TableModify plan, StatementScope scope, EvaluationContext context) {
+        this.plan = plan;
+        this.table = plan.target().table();
+        this.rows = scope.rows();
+        this.context = context;
+        OnConflict onConflict = plan.onConflict();
+        this.upsert = onConflict == null
+                ? null
+                : rows.upsert(table, onConflict.arbiters(), onConflict.action().kind() == Action.Kind.UPDATE);
+        this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), MemoryBudget.ofDefault());
+        this.current = new CurrentRow(table);
+    }
+
+    /** Performs the actions for one source row. */
+    void process(@Nullable Object[] source) {
+        current.source = source;
+        current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
+        for (Action action : plan.actions()) {
+            context.cancellation().throwIfCancelled();
+            if (action.condition().test(current, context)) {
+                perform(action);
+                if (plan.operation() == Operation.MERGE) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private void perform(Action action) {
+        current.kind = action.kind();
+        current.newValues = null;
+        if (action.kind() == Action.Kind.INSERT) {
+            insert(assign(action, new @Nullable Object[table.columns().size()]));
+        } else if (action.kind() != Action.Kind.NOTHING) {
+            change(
+                    action,
+                    (byte[]) Objects.requireNonNull(current.source[KEY]),
+                    Objects.requireNonNull(current.oldRow));
+        }
+    }
+
+    /** Inserts a row whose values, other than those of generated columns, already have the column types. */
+    public void insert(@Nullable Object[] values) {
+        byte[] row = plan.target().encode(values, context);
+        current.oldRow = null;
+        current.newValues = values;
+        if (upsert == null) {
+            rows.insert(table, row);
+        } else if (!insertOrUpdate(upsert, row)) {
+            return;
+        }
+        recordChange();
+    }
+
+    /** Returns whether a row was written. */
+    private boolean insertOrUpdate(Upsert writer, byte[] row) {
+        Upsert.Conflict conflict = writer.insert(row);
+        if (conflict == null) {
+            return true;
+        }
+        Action action = Objects.requireNonNull(plan.onConflict()).action();
+        current.oldRow = conflict.row();
+        if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
+            return false;
+        }
+        writer.update(conflict, updated(action, conflict.row()));
+        return true;
+    }
+
+    /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
+    private void change(Action action, byte[] key, byte[] row) {
+        if (!rows.isModified(table, key)) {
+            if (action.kind() == Action.Kind.DELETE) {
+                rows.delete(table, key, row);
+            } else {
+                rows.update(table, key, row, updated(action, row));
+            }
+            recordChange();
+        } else if (plan.operation() == Operation.MERGE) {
+            throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")
+                    .withHint("Ensure that not more than one source row matches any one target row.");
+        }
+    }
+
+    private byte[] updated(Action action, byte[] row) {
+        @Nullable Object[] values = assign(action, table.layout().decode(row));
+        current.newValues = values;
+        return plan.target().encode(values, context);
+    }
+
+    private @Nullable Object[] assign(Action action, @Nullable Object[] values) {
+        for (ColumnValue value : action.values()) {
+            plan.target().assign(value, current, values, context);
+        }
+        return values;
+    }
+
+    private void recordChange() {
+        count++;
+        if (returned != null) {
+            @Nullable Object[] row = new @Nullable Object[plan.returning().size()];
+            for (int i = 0; i < row.length; i++) {
+                row[i] = plan.returning().get(i).evaluate(current, context);
+            }
+            returned.add(row);
+        }
+    }
+
+    /** Returns the rows of RETURNING, or else the number of changed rows. */
+    public Result result() {
+        return returned == null ? Result.ofCount(count) : returned.toResult();
+    }
+
+    /** The input of the plan's expressions. */
+    private static final class CurrentRow implements RowExpr.Input {
+        private final RowLayout format;
+        private final ModifyLayout layout;
+        private @Nullable Object[] source = {};
+        private Action.Kind kind = Action.Kind.INSERT;
+        private byte @Nullable [] oldRow;
+        private @Nullable Object @Nullable [] newValues;
+
+        CurrentRow(TableDef table) {
+            this.format = table.layout();
+            this.layout = new ModifyLayout(table.columns().size());
+        }
+
+        @Override
+        public @Nullable Object get(int column) {
+            if (column >= layout.action()) {
+                return column == layout.action() ? kind.name() : source[column - layout.source(0)];
+            }
+            int marker = layout.columnCount();
+            int image = column / (marker + 1);
+            int ordinal = column % (marker + 1);
+            if (image != ModifyLayout.OLD && newValues != null) {
+                return ordinal == marker ? Boolean.TRUE : newValues[ordinal];
+            }
+            if (image != ModifyLayout.NEW && oldRow != null) {
+                return ordinal == marker ? Boolean.TRUE : format.get(oldRow, ordinal);
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.MemoryBudget;
+import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/** A string of several statements. Each is planned just before it runs, because it may depend on the earlier ones. */
+record PreparedScript(String sql, List<ScriptStatement> statements, List<SqlType> parameterTypes)
+        implements PreparedSql {
+    /** Splits SQL text. Returns null if it has only one statement. */
+    static @Nullable PreparedScript of(String sql) {
+        int semicolon = sql.indexOf(';');
+        if (semicolon < 0 || sql.substring(semicolon + 1).isBlank()) {
+            return null;
+        }
+        List<ScriptStatement> statements = ScriptSplitter.split(sql);
+        return statements.size() < 2
+                ? null
+                : new PreparedScript(
+                        sql,
+                        statements,
+                        Collections.nCopies(
+                                statements.stream()
+                                        .mapToInt(ScriptStatement::parameterCount)
+                                        .sum(),
+                                SqlType.TEXT));
+    }
+
+    @Override
+    public StatementKind kind() {
+        return StatementKind.COMMAND;
+    }
+
+    @Override
+    public List<ResultColumn> columns() {
+        return List.of();
+    }
+
+    /** Runs the statements until one fails. */
+    Result execute(DefaultSession session, Parameters parameters, Cancellation cancellation) {
+        List<Result> results = new ArrayList<>();
+        MemoryBudget memory = MemoryBudget.ofDefault();
+        int offset = 0;
+        session.transaction().beginScript();
+        try {
+            for (ScriptStatement statement : statements) {
+                Parameters own = parameters.slice(offset, statement.parameterCount());
+                offset += own.count();
+                results.add(buffer(
+                        session.execute(session.prepare(statement.text(), 0, cancellation), own, 0, cancellation),
+                        memory));
+            }
+        } catch (TarnException e) {
+            throw locate(e, statements.get(results.size()));
+        } finally {
+            session.transaction().endScript(results.size() == statements.size());
+        }
+        return new Result(results.get(0).rows(), results.get(0).updateCount(), results.subList(1, results.size()));
+    }
+
+    /** Completes a query, so that its errors and side effects precede the next statement. */
+    private static Result buffer(Result result, MemoryBudget memory) {
+        try (Rows rows = result.rows()) {
+            if (rows == null) {
+                return result;
+            }
+            ResultBuffer buffer = new ResultBuffer(rows.columns(), memory);
+            while (rows.next()) {
+                buffer.add(rows.toArray());
+            }
+            return buffer.toResult();
+        }
+    }
+
+    private static TarnException locate(TarnException error, ScriptStatement statement) {
+        TarnException.Position local = error.position();
+        Position position =
+                local == null ? statement.start() : statement.toScriptPosition(local.line(), local.column(), 0);
+        return error.withPosition(position.line(), position.column());
+    }
+}

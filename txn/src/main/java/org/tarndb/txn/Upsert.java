@@ -1,0 +1,201 @@
+package org.tarndb.txn;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.TableView;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The row operations of INSERT ... ON CONFLICT for one statement. Not thread-safe.
+ *
+ * <p>A row is inserted only while its arbiter keys are locked and unused. Otherwise the row that holds a key is locked
+ * and examined again. Key locks are released first, because every other writer locks a row before its unique keys.
+ *
+ * <p>As in PostgreSQL, READ COMMITTED acts on the newest version of the conflicting row, and the higher levels fail if
+ * that version is not in the read snapshot.
+ */
+public final class Upsert {
+    /** The unique keys whose conflicts are handled. */
+    public record Arbiters(boolean primaryKey, Set<Long> indexIds) {}
+
+    /** The encoded key and contents of the row that prevented an insert. */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Conflict(byte[] key, byte[] row) {}
+
+    /** A key value of the proposed row. The index is null for the primary key. */
+    private record Key(@Nullable IndexEntries index, LockKey lock) {}
+
+    private final RowWriter writer;
+    private final RunningStatement statement;
+    private final TransactionState transaction;
+    private final TableView snapshot;
+    private final @Nullable Arbiters arbiters;
+    private final boolean forUpdate;
+    private TableDef table;
+
+    Upsert(
+            RowWriter writer,
+            RunningStatement statement,
+            TableView snapshot,
+            @Nullable Arbiters arbiters,
+            boolean forUpdate) {
+        this.writer = writer;
+        this.statement = statement;
+        this.transaction = statement.transaction();
+        this.snapshot = snapshot;
+        this.arbiters = arbiters;
+        this.forUpdate = forUpdate;
+        this.table = statement.requireUnaltered(snapshot.table());
+        if (!hasActiveArbiter(table)) {
+            throw hasActiveArbiter(snapshot.table())
+                    ? statement.concurrentAlteration(table)
+                    : noArbiter().withDetail("The matching index is still being built.");
+        }
+    }
+
+    /** Returns whether every conflict can be found. An index that is being built finds only some. */
+    private boolean hasActiveArbiter(TableDef definition) {
+        return isArbiter(null)
+                || definition.entries().stream().anyMatch(index -> index.index().isPublic() && isArbiter(index));
+    }
+
+    private boolean isArbiter(@Nullable IndexEntries index) {
+        return arbiters == null
+                || (index == null
+                        ? arbiters.primaryKey
+                        : arbiters.indexIds.contains(index.index().id()));
+    }
+
+    /** Creates the error for a conflict target that matches no usable index. */
+    public static TarnException noArbiter() {
+        return new TarnException(
+                ErrorCode.INVALID_COLUMN_REFERENCE,
+                "there is no unique constraint matching the ON CONFLICT specification");
+    }
+
+    /** Inserts a row and returns null, or returns the row that it conflicts with. */
+    public @Nullable Conflict insert(byte[] row) {
+        int lockCount = transaction.owner().heldCount();
+        List<Key> locked = List.of();
+        while (true) {
+            statement.throwIfCancelled();
+            // An online build can register another unique index during any wait.
+            table = statement.currentTable(table);
+            List<Key> keys = keysOf(row);
+            Conflict conflict = findConflict(keys, lockCount);
+            if (conflict != null) {
+                writer.check(table, table.hasPrimaryKey() ? keys.get(0).lock.key() : conflict.key, row);
+                return conflict;
+            }
+            if (keys.equals(locked) && holdsAll(keys)) {
+                writer.insert(table, row);
+                return null;
+            }
+            keys.forEach(key -> statement.lock(key.lock, LockMode.EXCLUSIVE));
+            locked = keys;
+        }
+    }
+
+    /** Replaces a row that {@link #insert} has locked for update. */
+    public void update(Conflict conflict, byte[] newRow) {
+        writer.updateLocked(table, conflict.key, conflict.row, newRow);
+        writer.reinsertMovedRows(); // The next proposed row may conflict with the new primary key.
+    }
+
+    /** Returns all unique keys of a row, in the order in which an insert locks them. */
+    private List<Key> keysOf(byte[] row) {
+        List<Key> keys = new ArrayList<>(2);
+        if (table.hasPrimaryKey()) {
+            keys.add(new Key(null, LockKey.row(table.id(), primaryKey(row))));
+        }
+        for (IndexEntries index : table.entries()) {
+            byte[] key = index.index().unique() ? index.keyIfComputable(row) : null;
+            if (key != null && index.mustBeUnique(key)) {
+                keys.add(new Key(index, LockKey.uniqueKey(index.index().id(), key)));
+            }
+        }
+        return keys;
+    }
+
+    private byte[] primaryKey(byte[] row) {
+        return table.keyCodec().keyOf(table.layout(), row);
+    }
+
+    private boolean holdsAll(List<Key> keys) {
+        return keys.stream()
+                .allMatch(key -> transaction.context().locks.holds(transaction.owner(), key.lock, LockMode.EXCLUSIVE));
+    }
+
+    private @Nullable Conflict findConflict(List<Key> keys, int lockCount) {
+        for (Key key : keys) {
+            byte[] holder = isArbiter(key.index) ? findHolder(key) : null;
+            if (holder == null) {
+                continue;
+            }
+            releaseAfter(lockCount);
+            statement.lock(
+                    forUpdate ? LockKey.row(table.id(), holder) : key.lock,
+                    forUpdate ? LockMode.EXCLUSIVE : LockMode.SHARED);
+            byte[] row = newest(holder);
+            if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
+                if (!forUpdate) {
+                    releaseAfter(lockCount);
+                }
+                return accept(holder, row);
+            }
+            releaseAfter(lockCount);
+        }
+        return null;
+    }
+
+    private void releaseAfter(int lockCount) {
+        transaction.context().locks.releaseAfter(transaction.owner(), lockCount);
+    }
+
+    private byte @Nullable [] findHolder(Key key) {
+        if (key.index != null) {
+            return writer.uniqueChecks().findHolder(table, key.index, key.lock.key());
+        }
+        return newest(key.lock.key()) == null ? null : key.lock.key();
+    }
+
+    private byte @Nullable [] newest(byte[] key) {
+        byte[] own = written(key);
+        return own == null ? RowWriter.rowIn(statement.tip(), table, key) : own == WriteSet.DELETED ? null : own;
+    }
+
+    private byte @Nullable [] written(byte[] key) {
+        return transaction.changes().writeSet().changesOf(table.id()).get(key);
+    }
+
+    /** Checks that the statement may act on a conflicting row, and records that it has read the row. */
+    private Conflict accept(byte[] key, byte[] row) {
+        if (written(key) != null) {
+            if (forUpdate && writer.isModified(table, key)) {
+                throw new TarnException(
+                                ErrorCode.MORE_THAN_ONE_ROW,
+                                "ON CONFLICT DO UPDATE command cannot affect row a second time")
+                        .withHint("Ensure that no two rows of the statement have the same constrained values.");
+            }
+        } else if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+            if (snapshot.get(key) != row) {
+                throw RowWriter.concurrentUpdate(table, key);
+            }
+        } else if (RowWriter.rowIn(statement.confirmed(), table, key) != row) {
+            transaction.advanceReadVersion(statement.tip());
+        }
+        return new Conflict(key, row);
+    }
+}
