@@ -72,7 +72,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         Profile profile = session.context().startProfile();
         LongSupplier clock = session.database().env().clock()::nanoTime;
         long start = clock.getAsLong();
-        execute(session);
+        runExplained(session);
         long nanos = clock.getAsLong() - start;
         List<String> lines =
                 new ArrayList<>(explained.explain(new Explainer(options.costs(), options.timing(), profile)));
@@ -82,7 +82,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         return lines;
     }
 
-    private void execute(SessionControl session) {
+    private void runExplained(SessionControl session) {
         StatementContext context = session.context();
         if (explained instanceof ExportPlan) {
             throw StatementErrors.unsupported("EXPLAIN ANALYZE of COPY TO", options);

@@ -11,11 +11,11 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.DmlPlanner;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -86,7 +86,7 @@ final class PlannerFixture implements AutoCloseable {
                 ? planner.plan(query)
                 : new PlannedQuery(
                         Objects.requireNonNull(
-                                new DmlPlanner(planner).plan(statement).operators()),
+                                DmlPlanner.plan(statement, planner).operators()),
                         List.of());
         return new Planned(
                 planned.plan(), planned.columns(), context.parameters().toList());
