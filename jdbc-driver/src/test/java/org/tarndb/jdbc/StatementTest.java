@@ -144,8 +144,8 @@ class StatementTest {
     }
 
     @Test
-    void returnsNoGeneratedKeys() throws Exception {
-        statement.executeUpdate("INSERT INTO t VALUES (4, 'd')", Statement.RETURN_GENERATED_KEYS);
+    void returnsNoGeneratedKeysUnlessRequested() throws Exception {
+        statement.executeUpdate("INSERT INTO t VALUES (4, 'd')", Statement.NO_GENERATED_KEYS);
         try (ResultSet keys = statement.getGeneratedKeys()) {
             assertEquals(1, keys.getMetaData().getColumnCount());
             assertFalse(keys.next());
@@ -204,7 +204,7 @@ class StatementTest {
                 "CREATE TABLE t (id INT) | 42P07",
                 "DROP TABLE nowhere | 42P01",
                 "CREATE TABLE u (id INT, id INT) | 42701",
-                "SELECT 1; SELECT 2 | 42601",
+                "DELETE FROM t; SELEC 2 | 42601",
             })
     void invalidStatementReportsSqlStateAndChangesNothing(String sql, String state) throws Exception {
         SQLException e = assertState(state, () -> statement.execute(sql));

@@ -44,7 +44,7 @@ final class UniqueChecks {
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
         for (AddedKey added : addedKeys) {
-            statement.throwIfCancelled();
+            statement.cancellation().throwIfCancelled();
             Tree<byte[]> own = transaction.changes().writeSet().changesOf(added.table.id());
             byte[] row = own.get(added.rowKey);
             if (row == null || row == WriteSet.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {

@@ -58,6 +58,7 @@ class ConcurrentDmlTest {
         b.run("BEGIN ISOLATION LEVEL " + level);
         Call<String> waiting = b.startBlocked(second);
         a.run(end);
+        db.scheduler.runUntilIdle();
         if (end.equals("COMMIT") && !level.equals("READ COMMITTED")) {
             failure(ErrorCode.SERIALIZATION_FAILURE, waiting);
         } else {
@@ -112,6 +113,7 @@ class ConcurrentDmlTest {
         Call<String> second = c.startBlocked(upsert(1, key));
         a.run(change);
         a.run("COMMIT");
+        db.scheduler.runUntilIdle();
         assertEquals(Set.of("[[0]]", "[[1]]"), Set.of(first.result(), second.result()));
     }
 
@@ -141,6 +143,7 @@ class ConcurrentDmlTest {
         a.run(MERGE);
         Call<String> waiting = b.startBlocked(MERGE);
         a.run("COMMIT");
+        db.scheduler.runUntilIdle();
         failure(ErrorCode.UNIQUE_VIOLATION, waiting);
     }
 
@@ -197,6 +200,7 @@ class ConcurrentDmlTest {
         a.run("INSERT INTO t VALUES (2, 2, 2)");
         Call<String> waiting = b.startBlocked("INSERT INTO t VALUES (2, 2, 3)");
         a.run("ROLLBACK TO s");
+        db.scheduler.runUntilIdle();
         assertEquals("1", waiting.result());
         b.fails(ErrorCode.LOCK_NOT_AVAILABLE, "SELECT * FROM t WHERE id = 1 FOR UPDATE NOWAIT");
     }

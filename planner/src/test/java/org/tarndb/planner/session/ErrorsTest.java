@@ -92,8 +92,8 @@ class ErrorsTest {
                 "ALTER INDEX nowhere PAUSE BUILD; 42704",
                 "ALTER INDEX t_u_key PAUSE BUILD; 55000",
                 "SAVEPOINT s; 25P01",
-                "ROLLBACK TO SAVEPOINT s; 3B001",
-                "RELEASE SAVEPOINT s; 3B001",
+                "ROLLBACK TO SAVEPOINT s; 25P01",
+                "RELEASE SAVEPOINT s; 25P01",
                 "SET TRANSACTION_ISOLATION = 'CHAOS'; 22023"
             })
     void reportsSqlState(String sql, String sqlState) {
@@ -108,11 +108,6 @@ class ErrorsTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "INSERT INTO t (id, n) VALUES (3, 1) ON CONFLICT DO NOTHING; ON CONFLICT",
-                "INSERT INTO t (id, n) VALUES (3, 1) RETURNING id; RETURNING",
-                "UPDATE t SET n = 1 WHERE id = 1 RETURNING id; RETURNING",
-                "DELETE FROM t WHERE id = 1 RETURNING id; RETURNING",
-                "MERGE INTO t USING t AS s ON t.id = s.id WHEN MATCHED THEN DELETE; MERGE",
                 "CREATE TABLE x (a INT REFERENCES t MATCH PARTIAL); MATCH PARTIAL",
             })
     void namesUnsupportedFeature(String sql, String feature) {

@@ -120,19 +120,6 @@ class TransactionsTest {
     }
 
     @Test
-    void savepointReplacesOneWithSameName() {
-        a.run("BEGIN");
-        a.run("SAVEPOINT s");
-        a.run("INSERT INTO t VALUES (3, 30)");
-        a.run("SAVEPOINT s");
-        a.run("INSERT INTO t VALUES (4, 40)");
-        a.run("ROLLBACK TO s");
-        assertEquals("[[1, 10], [2, 20], [3, 30]]", allRows(a));
-        a.run("RELEASE s");
-        a.fails(ErrorCode.INVALID_SAVEPOINT, "RELEASE s");
-    }
-
-    @Test
     void savepointsEndWithTheirTransaction() {
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");

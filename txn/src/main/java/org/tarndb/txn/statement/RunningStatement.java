@@ -44,6 +44,10 @@ public final class RunningStatement {
         return transaction;
     }
 
+    public Cancellation cancellation() {
+        return cancellation;
+    }
+
     /** Returns the version that the statement reads. */
     public DatabaseVersion readVersion() {
         return readVersion;
