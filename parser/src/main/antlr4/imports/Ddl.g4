@@ -31,6 +31,18 @@ createSequence
     : CREATE (temporary | UNLOGGED)? SEQUENCE ifNotExists? qualifiedName sequenceOption*
     ;
 
+createEnum
+    : CREATE TYPE qualifiedName AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
+    ;
+
+addEnumValue
+    : ALTER TYPE qualifiedName ADD VALUE ifNotExists? STRING ((BEFORE | AFTER) STRING)?
+    ;
+
+renameEnumValue
+    : ALTER TYPE qualifiedName RENAME VALUE STRING TO STRING
+    ;
+
 alterSequence
     : ALTER SEQUENCE ifExists? qualifiedName sequenceOption+
     ;

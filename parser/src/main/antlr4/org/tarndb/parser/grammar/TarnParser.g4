@@ -28,6 +28,9 @@ statement
     | createView
     | createSequence
     | alterSequence
+    | createEnum
+    | addEnumValue
+    | renameEnumValue
     | drop
     | rename
     | comment

@@ -14,10 +14,12 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
+import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSequence;
@@ -29,6 +31,7 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.Rename;
+import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TableConstraint;
@@ -134,6 +137,34 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.temporary() != null,
                 context.ifNotExists() != null,
                 sequenceOptions(context.sequenceOption()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateEnum(TarnParser.CreateEnumContext context) {
+        return new CreateEnum(
+                name(context.qualifiedName()),
+                context.STRING().stream().map(LiteralBuilder::unquote).toList(),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAddEnumValue(TarnParser.AddEnumValueContext context) {
+        return new AddEnumValue(
+                name(context.qualifiedName()),
+                context.ifNotExists() != null,
+                LiteralBuilder.unquote(context.STRING(0)),
+                context.BEFORE() != null,
+                context.STRING(1) == null ? null : LiteralBuilder.unquote(context.STRING(1)),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitRenameEnumValue(TarnParser.RenameEnumValueContext context) {
+        return new RenameEnumValue(
+                name(context.qualifiedName()),
+                LiteralBuilder.unquote(context.STRING(0)),
+                LiteralBuilder.unquote(context.STRING(1)),
                 source.position(context));
     }
 

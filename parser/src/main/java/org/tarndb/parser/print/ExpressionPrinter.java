@@ -388,7 +388,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         }
 
         if (literal instanceof Literal.StringLiteral string) {
-            return out.string(string.value());
+            return out.stringLiteral(string.value());
         }
         if (literal instanceof Literal.BinaryLiteral binary) {
             return out.add("X").string(HexFormat.of().withUpperCase().formatHex(binary.value()));

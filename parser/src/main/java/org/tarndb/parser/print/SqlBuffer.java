@@ -100,6 +100,10 @@ final class SqlBuffer {
         return add("'" + value.replace("'", "''") + "'");
     }
 
+    SqlBuffer stringLiteral(String value) {
+        return string(rewriter.string(value));
+    }
+
     SqlBuffer type(TypeName type) {
         return TypePrinter.print(this, rewriter.type(type));
     }

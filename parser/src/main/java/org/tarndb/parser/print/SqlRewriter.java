@@ -17,6 +17,11 @@ public interface SqlRewriter {
         return table;
     }
 
+    /** Returns the text to print for a string literal. */
+    default String string(String text) {
+        return text;
+    }
+
     default TypeName type(TypeName type) {
         return type;
     }

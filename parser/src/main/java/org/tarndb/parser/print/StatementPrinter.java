@@ -10,6 +10,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
+import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.parser.ast.statement.AlterPublication;
@@ -24,6 +25,7 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreatePublication;
@@ -54,6 +56,7 @@ import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
+import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -217,6 +220,30 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
                 .addIf(node.ifNotExists(), "IF NOT EXISTS ")
                 .name(node.name());
         return columns.sequenceOptions(node.options());
+    }
+
+    @Override
+    public SqlBuffer visitCreateEnum(CreateEnum node) {
+        return out.add("CREATE TYPE ")
+                .name(node.name())
+                .add(" AS ENUM (")
+                .list(node.labels(), out::string)
+                .add(")");
+    }
+
+    @Override
+    public SqlBuffer visitAddEnumValue(AddEnumValue node) {
+        out.add("ALTER TYPE ").name(node.name()).add(" ADD VALUE ");
+        out.addIf(node.ifNotExists(), "IF NOT EXISTS ").string(node.label());
+        return node.neighbor() == null
+                ? out
+                : out.add(node.before() ? " BEFORE " : " AFTER ").string(node.neighbor());
+    }
+
+    @Override
+    public SqlBuffer visitRenameEnumValue(RenameEnumValue node) {
+        out.add("ALTER TYPE ").name(node.name()).add(" RENAME VALUE ");
+        return out.string(node.label()).add(" TO ").string(node.newLabel());
     }
 
     @Override

@@ -4,11 +4,14 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -24,7 +27,10 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The conversion of bound expressions to required types. It also gives untyped literals and parameters their types. */
 public final class Coercer {
+    private static final List<String> RELATIVE_DAYS = List.of("yesterday", "today", "tomorrow");
+
     private final ParameterTypes parameters;
+    private final IdentityHashMap<Object, SqlType> enumLiterals = new IdentityHashMap<>(0);
 
     Coercer(ParameterTypes parameters) {
         this.parameters = parameters;
@@ -55,11 +61,39 @@ public final class Coercer {
     }
 
     /** Parses a literal. Plans are shared between sessions, so a value that depends on the time zone is parsed again later. */
-    private static Expr parse(@Nullable Object text, SqlType type) {
+    private Expr parse(@Nullable Object text, SqlType type) {
+        if (text != null && type.baseType().kind() == TypeKind.ENUM) {
+            enumLiterals.put(text, type);
+        }
+        Expr relative = text != null && (type.kind().isDateTime() || type.kind() == TypeKind.TIME)
+                ? relativeTime((String) text)
+                : null;
+        if (relative != null) {
+            return coerce(relative, type);
+        }
         Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
         boolean local = type.dependsOnZone()
                 && !Objects.equals(value, Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.ofHours(1)));
         return local ? new CastExpr(new Literal(SqlType.TEXT, text), type) : new Literal(type, value);
+    }
+
+    /** Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock. */
+    private static @Nullable Expr relativeTime(String text) {
+        String word = text.trim().toLowerCase(Locale.ROOT);
+        if (RELATIVE_DAYS.contains(word)) {
+            return Call.of(
+                    "+", Call.of("current_date"), new Literal(SqlType.INTEGER, RELATIVE_DAYS.indexOf(word) - 1L));
+        }
+        return word.equals("now") ? Call.of("now") : null;
+    }
+
+    /**
+     * Returns the enum or enum array type that a literal was given, or null.
+     *
+     * @param literal the string instance in the syntax tree, which tells literals with the same text apart
+     */
+    public @Nullable SqlType enumTypeOf(String literal) {
+        return enumLiterals.get(literal);
     }
 
     /** Treats an untyped literal or parameter as text. */

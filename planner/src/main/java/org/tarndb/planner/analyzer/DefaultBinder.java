@@ -1,10 +1,10 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.List;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 
@@ -14,7 +14,7 @@ public final class DefaultBinder {
 
     /** Binds a column's default outside a statement. */
     public static Expr require(ColumnDef column) {
-        return bind(column, BindContext.of(Catalog.empty(), SearchPath.DEFAULT));
+        return bind(column, BindContext.of(NameResolver.ofTypes(List.of(column)).catalog(), SearchPath.DEFAULT));
     }
 
     /** Binds a column's default. Returns a NULL literal if it has none or is computed from other columns. */

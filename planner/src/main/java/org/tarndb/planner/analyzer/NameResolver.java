@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -26,6 +27,14 @@ import org.tarndb.storage.type.SqlType;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */
 public record NameResolver(Catalog catalog, SearchPath path) {
+    /** Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog. */
+    public static NameResolver ofTypes(List<ColumnDef> columns) {
+        Catalog types = Catalog.empty();
+        for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {
+            types = types.withSchema(type.name().schema()).withObject(type);
+        }
+        return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
+    }
     /** Parses a name that is given as a string, as in {@code nextval('app."Ids"')}. Throws INVALID_NAME. */
     public static QualifiedName parse(String text) {
         List<String> parts = Identifiers.split(text, '.');

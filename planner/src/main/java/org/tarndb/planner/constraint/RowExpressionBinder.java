@@ -2,37 +2,59 @@ package org.tarndb.planner.constraint;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.List;
+import java.util.function.BiFunction;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Function;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /** A binder for expressions over a single row: check constraints, index keys and index predicates. */
 public final class RowExpressionBinder {
-    private final ExpressionBinder binder;
+    private final TableDef table;
     private final String description;
 
     /** Creates a binder. {@code description} is the role of the expression in errors, such as "check constraint". */
     public RowExpressionBinder(TableDef table, String description) {
-        this.binder = new ExpressionBinder(
-                BindContext.of(Catalog.empty(), SearchPath.DEFAULT), RowScope.of(table, null), description);
+        this.table = table;
         this.description = description;
+    }
+
+    /** Binds without a catalog, so the only user-defined types are those of the columns that the expression reads. */
+    private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method, Expression node) {
+        List<String> used = RowExpressionService.names(node);
+        NameResolver types = NameResolver.ofTypes(table.columns().stream()
+                .filter(column -> used.contains(column.name()))
+                .toList());
+        try {
+            return method.apply(
+                    new ExpressionBinder(
+                            BindContext.of(types.catalog(), types.path()), RowScope.of(table, null), description),
+                    node);
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.UNDEFINED_OBJECT
+                    ? e.withDetail("An enum type is visible here only if the expression reads a column of that type.")
+                    : e;
+        }
     }
 
     /** Binds an expression. Throws INVALID_OBJECT_DEFINITION if it calls a nondeterministic function. */
     public BoundRowExpression bind(Expression node) {
-        Expr expr = binder.bindOperand(node);
+        Expr expr = bindWith(ExpressionBinder::bindOperand, node);
         if (Coercer.isUnknown(expr)) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " has no data type")
                     .withHint("Add an explicit cast.");
@@ -42,12 +64,12 @@ public final class RowExpressionBinder {
 
     /** Binds a condition like {@link #bind}. */
     public BoundRowExpression bindCondition(Expression node) {
-        return finish(binder.bindCondition(node), node);
+        return finish(bindWith(ExpressionBinder::bindCondition, node), node);
     }
 
     /** Binds the condition of a check constraint, which may call functions such as {@code now()}. */
     BoundRowExpression bindCheck(Expression node) {
-        return compact(binder.bindCondition(node));
+        return compact(bindWith(ExpressionBinder::bindCondition, node));
     }
 
     private BoundRowExpression finish(Expr expr, Expression node) {
@@ -56,6 +78,13 @@ public final class RowExpressionBinder {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail("Function " + call.function().sqlName()
                                 + " can return different results for the same row.");
+            }
+            if (part instanceof CastExpr cast
+                    && !(cast.operand() instanceof Literal)
+                    && Coercions.volatility(cast.operand().type(), cast.type()) != Function.Volatility.IMMUTABLE) {
+                throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
+                        .withDetail(
+                                "The cast from " + cast.operand().type() + " to " + cast.type() + " is not immutable.");
             }
         });
         return compact(expr);

@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -30,7 +31,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(String sql, List<String> names, List<SqlType> types) {}
+    private record Key(String sql, List<String> names, List<SqlType> types, List<TypeDef> definitions) {}
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
@@ -53,7 +54,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types));
+        CompiledRowExpression compiled = compileCached(table, new Key(sql, names, types, TypeDef.usedBy(types)));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -68,7 +69,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
         return cached;
     }
 
-    private static List<String> names(Expression node) {
+    static List<String> names(Expression node) {
         Set<String> names = new LinkedHashSet<>();
         SqlPrinter.print(node, name -> {
             names.add(name.text());

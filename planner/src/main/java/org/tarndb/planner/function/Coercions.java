@@ -79,7 +79,9 @@ public final class Coercions {
 
     /** Returns STABLE if a conversion uses the session time zone, otherwise IMMUTABLE. */
     public static Volatility volatility(SqlType from, SqlType to) {
-        return Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
+        boolean usesLabels =
+                (from.baseType().kind() == TypeKind.ENUM) != (to.baseType().kind() == TypeKind.ENUM);
+        return usesLabels || Casts.dependsOnZone(from, to) ? Volatility.STABLE : Volatility.IMMUTABLE;
     }
 
     /**

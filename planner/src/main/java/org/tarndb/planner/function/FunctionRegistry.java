@@ -32,6 +32,7 @@ public final class FunctionRegistry {
             new BinaryFunctions(),
             new ArrayFunctions(),
             new JsonFunctions(),
+            new EnumFunctions(),
             new SeriesFunctions(),
             new AggregateFunctions());
 

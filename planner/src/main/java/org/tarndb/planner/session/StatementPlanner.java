@@ -7,6 +7,7 @@ import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -24,6 +25,7 @@ import org.tarndb.planner.command.copy.CopyPlanner;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
+import org.tarndb.planner.command.ddl.EnumCommands;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -86,6 +88,10 @@ final class StatementPlanner {
                     node,
                     queryPlanner(searchPath, view, parameterTypes, execution).context(),
                     query -> plan(query, searchPath, view, parameterTypes, execution));
+        }
+        if (statement instanceof RenameEnumValue node) {
+            return EnumCommands.planRename(
+                    node, (current, context) -> queryPlanner(searchPath, current, List.of(), context));
         }
         if (statement instanceof CreateView node) {
             return new CreateViewPlan(

@@ -22,6 +22,15 @@ public record TypeDef(EnumDef definition) implements SchemaObject {
         return ObjectKind.TYPE;
     }
 
+    /** Returns the user-defined types that occur in a list of types. */
+    public static List<TypeDef> usedBy(List<SqlType> types) {
+        return types.stream()
+                .map(SqlType::baseType)
+                .filter(type -> type.kind() == TypeKind.ENUM)
+                .map(type -> new TypeDef(type.enumDef()))
+                .toList();
+    }
+
     public SqlType type() {
         return SqlType.enumOf(definition);
     }
@@ -55,7 +64,8 @@ public record TypeDef(EnumDef definition) implements SchemaObject {
         return isUsedBy(columnType) && !columnType.baseType().enumDef().equals(definition);
     }
 
-    private SqlType refresh(SqlType columnType) {
+    /** Returns the column type with this version of the definition, if it uses the type. */
+    public SqlType refresh(SqlType columnType) {
         if (!isUsedBy(columnType)) {
             return columnType;
         }

@@ -58,7 +58,7 @@ final class ArrayType extends NestedType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        String body = afterOpeningBrace(text.trim());
+        String body = afterOpeningBrace(text.strip());
         List<@Nullable Object> values = new ArrayList<>();
         Matcher matcher = ELEMENT.matcher(body);
         boolean more = !body.equals("}");
@@ -82,7 +82,7 @@ final class ArrayType extends NestedType {
         if (!text.startsWith("{")) {
             throw malformed(text).withDetail("Array value must start with \"{\".");
         }
-        String body = text.substring(1).trim();
+        String body = text.replaceFirst("\\{\\s*", "");
         if (body.startsWith("{")) {
             throw multidimensional();
         }

@@ -30,13 +30,14 @@ final class DateTimeParser {
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
     private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+)");
     private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?");
+    private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d+\\.\\d*)");
     private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{2,})(\\d\\d)(\\d\\d)");
     private static final Pattern COMPACT_TIME = Pattern.compile("t?(\\d\\d)(\\d\\d)(\\d\\d(?:\\.\\d*)?)?(?!\\d)");
     private static final Pattern DAY_OF_YEAR = Pattern.compile("(\\d{4})[-. ](\\d{3})(?!\\d)");
     private static final Pattern JULIAN_DAY = Pattern.compile("j(\\d+)");
     private static final Pattern OFFSET = Pattern.compile("([+-]) *(\\d\\d??)(?::?(\\d\\d)(?::(\\d\\d))?)?(?![\\d:])");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
-    private static final Pattern WORD = Pattern.compile("([ap]m(?![a-z])|[a-z][\\w/+:-]*)\\.?");
+    private static final Pattern WORD = Pattern.compile("([ap]m(?![a-z])|[a-z]{3}(?=\\d\\d)|[a-z][\\w/+:-]*)\\.?");
 
     private final String text;
     private final SqlType type;
@@ -102,6 +103,8 @@ final class DateTimeParser {
     private void readField() {
         if (accept(DATE)) {
             List.of(token.group(1), token.group(3), token.group(4)).forEach(this::addDateField);
+        } else if (accept(MINUTES_SECONDS)) {
+            setTime(0, number(1), Double.parseDouble(token.group(2)));
         } else if (accept(TIME) || ((hasDate() || type.kind() == TypeKind.TIME) && accept(COMPACT_TIME))) {
             setTime(number(1), number(2), token.group(3) == null ? 0 : Double.parseDouble(token.group(3)));
         } else if (accept(OFFSET)) {

@@ -2,7 +2,9 @@ package org.tarndb.storage.type;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 
 /** The SMALLINT, INTEGER and BIGINT types. */
 final class IntegerType extends LongType {
@@ -24,7 +26,7 @@ final class IntegerType extends LongType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return from.kind().isNumeric() || from.kind() == TypeKind.BOOLEAN;
+        return from.kind().isNumeric() || from.kind() == TypeKind.BOOLEAN || from.kind() == TypeKind.BYTEA;
     }
 
     @Override
@@ -42,7 +44,15 @@ final class IntegerType extends LongType {
         if (value instanceof Boolean bool) {
             return bool ? 1L : 0L;
         }
-        return round((BigDecimal) value);
+        return value instanceof byte[] bytes ? fromBytes(bytes) : round((BigDecimal) value);
+    }
+
+    private Object fromBytes(byte[] bytes) {
+        if (bytes.length > width()) {
+            throw Numbers.outOfRange(BYTEA.format(bytes, ZoneOffset.UTC), this);
+        }
+        return decode(
+                ByteBuffer.allocate(width()).put(width() - bytes.length, bytes).array(), 0, width());
     }
 
     private long round(BigDecimal value) {

@@ -120,7 +120,7 @@ public final class ForeignKeyEnforcer {
             }
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
-            if (key != null && (oldRow == null || !Arrays.equals(key, mapping.referencedBy(oldRow)))) {
+            if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
                 addedReferences.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
             }
         }
@@ -281,7 +281,7 @@ public final class ForeignKeyEnforcer {
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (before != null && rows.next()) {
             byte[] oldRow = before.rows().get(rows.key());
-            byte[] key = oldRow == null ? null : mapping.referencedBy(oldRow);
+            byte[] key = oldRow == null ? null : mapping.existingReference(oldRow);
             if (key != null) {
                 keys.add(mapping.lockKey(key));
             }

@@ -85,6 +85,11 @@ final class ForeignKeyMapping {
         return referencedKey;
     }
 
+    /** Returns the same key as {@link #referencedBy}, but null for an out-of-range row that predates the constraint. */
+    byte @Nullable [] existingReference(byte[] referencingRow) {
+        return referencingCodec.hasNull(referencingRow) ? null : referencingCodec.keyOf(referencingRow);
+    }
+
     /** Returns the key of a referenced row, or null if any key column is NULL. */
     byte @Nullable [] keyOf(byte[] referencedRow) {
         return referencedCodec.hasNull(referenced.layout(), referencedRow)

@@ -96,11 +96,11 @@ final class ReferentialActions {
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
-        if (removal.originalKey == null || !Arrays.equals(mapping.referencedBy(current), removal.key)) {
+        if (removal.originalKey == null || !Arrays.equals(mapping.existingReference(current), removal.key)) {
             return false;
         }
         byte[] before = originalRows.atStart(mapping.referencing(), key, current);
-        return before != null && Arrays.equals(mapping.referencedBy(before), removal.originalKey);
+        return before != null && Arrays.equals(mapping.existingReference(before), removal.originalKey);
     }
 
     private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

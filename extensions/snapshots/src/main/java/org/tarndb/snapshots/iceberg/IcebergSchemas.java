@@ -17,6 +17,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Conversion between file schemas and Iceberg schemas. Each field's comment stores the exact SQL type. */
 public final class IcebergSchemas {
@@ -46,9 +47,17 @@ public final class IcebergSchemas {
         return hasFloating ? Set.of() : new HashSet<>(schema.keyFieldIds());
     }
 
+    /** Replaces enums with text, because a reader does not have their definitions. */
+    private static SqlType publishedType(SqlType type) {
+        if (type.kind() == TypeKind.ARRAY) {
+            return SqlType.array(publishedType(type.element()));
+        }
+        return type.kind() == TypeKind.ENUM ? SqlType.TEXT : type;
+    }
+
     private static String comment(FileColumn column) {
         return switch (column.role()) {
-            case VALUE -> column.sqlType().toString();
+            case VALUE -> publishedType(column.sqlType()).toString();
 
             case ROW_ID -> ROW_ID_DOC;
         };

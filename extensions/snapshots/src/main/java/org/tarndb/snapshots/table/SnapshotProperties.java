@@ -19,5 +19,8 @@ public final class SnapshotProperties {
     /** Table property: the field IDs of the row key, in key order. */
     public static final String ROW_KEY = "tarn.row-key";
 
+    /** Table property: the enum labels and other type details that determine values published as text. */
+    static final String TEXT_FORMS = "tarn.text-forms";
+
     private SnapshotProperties() {}
 }

@@ -1,7 +1,9 @@
 package org.tarndb.snapshots.table;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
@@ -12,10 +14,14 @@ import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
+import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
+import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The identity and schema of a source table, as recorded in and checked against Iceberg metadata. */
 final class TableIdentity {
@@ -43,10 +49,28 @@ final class TableIdentity {
                 table.name().toString(),
                 SnapshotProperties.ROW_KEY,
                 rowKey(),
+                SnapshotProperties.TEXT_FORMS,
+                textForms(),
                 TableProperties.METADATA_PREVIOUS_VERSIONS_MAX,
                 PREVIOUS_VERSIONS,
                 TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED,
                 "false");
+    }
+
+    /** Describes the types whose published text can change while the stored rows do not. */
+    private String textForms() {
+        StringJoiner forms = new StringJoiner(",");
+        for (FileColumn column : schema.columns()) {
+            SqlType type = column.sqlType().baseType();
+            if (type.kind() == TypeKind.ENUM) {
+                forms.add(column.fieldId() + "="
+                        + SqlType.array(SqlType.TEXT).format(type.enumDef().labels(), ZoneOffset.UTC)
+                        + type.enumDef().keys());
+            } else if (column.fileType() == FileType.FORMATTED && type.kind() == TypeKind.REAL) {
+                forms.add(column.fieldId() + "=" + type);
+            }
+        }
+        return forms.toString();
     }
 
     String rowKey() {
@@ -127,10 +151,12 @@ final class TableIdentity {
     }
 
     /**
-     * Returns whether existing files are unusable: the row key changed, or existing rows have values in a new field.
+     * Returns whether existing files are unusable: the row key or a text form changed, or existing rows have values in
+     * a new field.
      */
     boolean requiresRewrite(TableMetadata base) {
-        if (!rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))) {
+        if (!rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))
+                || !textForms().equals(base.property(SnapshotProperties.TEXT_FORMS, ""))) {
             return true;
         }
         List<Integer> published =

@@ -18,7 +18,6 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** Tests parsing and validation of layout options. */
 class FileLayoutTest {
@@ -33,7 +32,6 @@ class FileLayoutTest {
                     new ColumnDef("at", SqlType.TIMESTAMP_TZ, true, null),
                     new ColumnDef("x", SqlType.DOUBLE, true, null),
                     new ColumnDef("wide", SqlType.decimal(60, 2), true, null),
-                    new ColumnDef("time_nanos", SqlType.of(TypeKind.TIME, 9, 0), true, null),
                     new ColumnDef("duration", SqlType.INTERVAL, true, null)),
             List.of(0),
             "t_pkey",
@@ -93,7 +91,6 @@ class FileLayoutTest {
                     bucket(4, x); DATATYPE_MISMATCH
                     truncate(4, at); DATATYPE_MISMATCH
                     wide; FEATURE_NOT_SUPPORTED
-                    bucket(4, time_nanos); FEATURE_NOT_SUPPORTED
                     duration; FEATURE_NOT_SUPPORTED
                     """)
     void rejectsInvalidPartitioning(String partitionBy, ErrorCode code) {

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -46,7 +45,6 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 class ParquetRoundTripTest {
     private static final ParquetOptions SMALL = new ParquetOptions(64 << 10, 4 << 10, 100);
@@ -103,8 +101,7 @@ class ParquetRoundTripTest {
                 Object actualValue = actual.get(i)[column];
                 if (value instanceof byte[] bytes) {
                     assertArrayEquals(bytes, (byte[]) actualValue);
-                } else if (value instanceof OffsetDateTime timestamp) {
-                    assertEquals(timestamp.toInstant(), ((OffsetDateTime) actualValue).toInstant());
+
                 } else {
                     assertEquals(value, actualValue, "column " + column + " of row " + i);
                 }
@@ -355,13 +352,12 @@ class ParquetRoundTripTest {
     @Test
     void incompatibleTypeChangeAssignsNewFieldId() {
         TableDef table = SampleTables.ofAllTypes();
-        int time = 22;
-        assertEquals(SqlType.TIME, table.columns().get(time).type());
-        int before = FileSchema.of(table).columns().get(time).fieldId();
-        TableDef finer = TableAlterations.withChangedColumn(
-                table, time, table.columns().get(time).withType(SqlType.of(TypeKind.TIME, 9, 0)));
-        assertEquals(-1, FileSchema.of(finer).indexOf(before));
-        assertEquals(table.columnId(time), finer.columnId(time));
+        int decimal = 1 + SampleTables.allTypes().indexOf(SqlType.decimal(4, 2));
+        int before = FileSchema.of(table).columns().get(decimal).fieldId();
+        TableDef wider = TableAlterations.withChangedColumn(
+                table, decimal, table.columns().get(decimal).withType(SqlType.NUMERIC));
+        assertEquals(-1, FileSchema.of(wider).indexOf(before));
+        assertEquals(table.columnId(decimal), wider.columnId(decimal));
     }
 
     /** Compares the cached estimate of a writer that is polled after each row with a freshly computed one. */

@@ -11,6 +11,12 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitAlterPublication(AlterPublication node);
 
+    R visitCreateEnum(CreateEnum node);
+
+    R visitAddEnumValue(AddEnumValue node);
+
+    R visitRenameEnumValue(RenameEnumValue node);
+
     R visitAlterSequence(AlterSequence node);
 
     R visitAlterTable(AlterTable node);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -126,12 +125,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Returns the text to store for an expression of a table, and keeps the objects that it uses from changing. */
     String store(Expression expression, TableName table) {
-        ObjectReferences references = new ObjectReferences(latestNames()) {
-            @Override
-            public QualifiedName column(QualifiedName name) {
-                return QualifiedName.of(Identifiers.of(name.last().text()));
-            }
-        };
+        ObjectReferences references = ObjectReferences.inRowExpression(latestNames());
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {
             if (object.name().isTemporary() && !table.isTemporary()) {

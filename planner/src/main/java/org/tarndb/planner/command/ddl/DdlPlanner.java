@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
 import org.tarndb.parser.ast.statement.AlterSequence;
@@ -11,6 +12,7 @@ import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSchema;
@@ -57,6 +59,12 @@ public final class DdlPlanner {
         }
         if (statement instanceof CreateSequence node) {
             return command("CREATE SEQUENCE", ddl -> SequenceCommands.create(ddl, node));
+        }
+        if (statement instanceof CreateEnum node) {
+            return command("CREATE TYPE", ddl -> EnumCommands.create(ddl, node));
+        }
+        if (statement instanceof AddEnumValue node) {
+            return command("ALTER TYPE", ddl -> EnumCommands.addValue(ddl, node));
         }
         if (statement instanceof AlterSequence node) {
             return command("ALTER SEQUENCE", ddl -> SequenceCommands.alter(ddl, node));

@@ -217,11 +217,17 @@ final class Dependencies {
         }
     }
 
+    /** Locks the tables that use a sequence or type, and returns their newest definitions. */
+    List<TableDef> lockTablesUsing(SchemaObject object) {
+        List<TableDef> tables =
+                catalog().tables().stream().filter(table -> uses(table, object)).toList();
+        tables.forEach(table -> schema.lock(table, LockMode.EXCLUSIVE));
+        return tables.stream().map(this::current).toList();
+    }
+
     private void renameWithUses(SchemaObject object, SchemaObject renamed) {
         SqlRewriter rewriter = ObjectReferences.renaming(object, renamed.name(), catalog());
-        List<TableDef> users =
-                catalog().tables().stream().filter(table -> uses(table, object)).toList();
-        users.forEach(table -> schema.lock(table, LockMode.EXCLUSIVE));
+        List<TableDef> users = lockTablesUsing(object);
         schema.replaceObject(renamed);
         users.stream()
                 .map(this::current)

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -22,6 +21,7 @@ import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -82,7 +82,10 @@ final class IndexShapeBuilder {
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        new RowExpressionBinder(table, "index expression").bind(key.expression());
+        KeyPart.requireIndexable(new RowExpressionBinder(table, "index expression")
+                .bind(key.expression())
+                .expr()
+                .type());
         return new IndexColumn(compile(key.expression()), key.descending(), nullsFirst);
     }
 
@@ -125,7 +128,7 @@ final class IndexShapeBuilder {
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node) {
-        String sql = SqlPrinter.print(node, name -> Identifiers.of(name.text()));
+        String sql = SqlPrinter.rewrite(node, ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns())));
         new RowExpressionService().compile(table, sql);
         return sql;
     }

@@ -64,6 +64,16 @@ class ObjectReferences implements SqlRewriter {
         };
     }
 
+    /** Returns a rewriter that also removes the qualifiers of columns, so that their table can be renamed. */
+    static ObjectReferences inRowExpression(NameResolver names) {
+        return new ObjectReferences(names) {
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                return QualifiedName.of(Identifiers.of(name.last().text()));
+            }
+        };
+    }
+
     static QualifiedName qualified(TableName name) {
         return Identifiers.qualified(List.of(name.schema(), name.name()));
     }

@@ -64,7 +64,23 @@ final class StoredExpressions {
 
     /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */
     static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, SqlRewriter rewriter) {
-        UnaryOperator<String> rewrite = sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter);
+        rewrite(schema, table, ordinal, replacement, (expression, column) -> rewriter);
+    }
+
+    /** A source of rewriters that depend on the expression. */
+    @FunctionalInterface
+    interface Rewriters {
+        /** Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or -1. */
+        SqlRewriter of(Expression expression, int column);
+
+        default String rewrite(String sql, int column) {
+            Expression expression = new SqlParser().parseExpression(sql);
+            return SqlPrinter.rewrite(expression, of(expression, column));
+        }
+    }
+
+    static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
+        UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
         List<CheckDef> checks = table.checks().stream()
                 .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql())))
                 .toList();
@@ -77,7 +93,8 @@ final class StoredExpressions {
             if (column.defaultSql() != null) {
                 current = schema.alterTable(
                         current,
-                        new TableAlteration.ChangeColumn(i, column.withDefault(rewrite.apply(column.defaultSql()))));
+                        new TableAlteration.ChangeColumn(
+                                i, column.withDefault(rewriters.rewrite(column.defaultSql(), i))));
             }
         }
     }

@@ -1,0 +1,41 @@
+package org.tarndb.snapshots.provider;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.snapshots.testkit.SqlClient;
+
+/** Tests the types that Iceberg lacks, across incremental publications and type changes. */
+class PublishedTypesSqlTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void snapshotMatchesTableAfterEachChange() throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            sql.run("CREATE TYPE mood AS ENUM ('sad', 'ok')", """
+                    CREATE TABLE t (n numeric, m mood, ms mood[], i interval, j json, b jsonb, r real[],
+                        at timestamptz, d numeric(5, 2), PRIMARY KEY (m, n))""");
+            for (String change : List.of(
+                    "INSERT INTO t (n, m) SELECT g, 'ok' FROM generate_series(2, 50) g",
+                    "INSERT INTO t VALUES (1.0, 'sad', '{ok}', '1 mon', '[ 1]', '1.0', '{0.1}', 'infinity', 1)",
+                    "UPDATE t SET n = 1.00, i = '30 days', b = '1.00' WHERE n = 1",
+                    "DELETE FROM t WHERE n = 10",
+                    "ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'",
+                    "ALTER TABLE t ALTER r TYPE float8[]",
+                    "ALTER TABLE t ALTER d TYPE numeric",
+                    "ALTER TABLE t ALTER n TYPE numeric USING n + 1")) {
+                sql.run(change, "PUBLISH TABLE t TO '" + directory.resolve("t") + "'");
+                String query = "SELECT *, ms[1] FROM t WHERE n < 20 ORDER BY n";
+                assertEquals(
+                        sql.query(query),
+                        sql.query(query.replace("FROM t", "FROM snapshot('" + directory.resolve("t") + "')")),
+                        change);
+            }
+        }
+    }
+}

@@ -1,0 +1,46 @@
+-- The names of java.sql.Types
+CREATE TABLE aliases (a TINYINT, b DOUBLE, c LONGVARCHAR, d NVARCHAR(3), e CLOB, f BLOB, g LONGVARBINARY, h BINARY(2));
+SELECT string_agg(udt_name, ' ' ORDER BY ordinal_position) FROM information_schema.columns WHERE table_name = 'aliases';
+--> int2 float8 text varchar text bytea bytea bytea
+INSERT INTO aliases (h) VALUES (X'010203');
+--> ERROR 22001
+
+-- Unsupported types and values
+SELECT '{{1}}'::int[];
+--> ERROR 0A000
+SELECT '[0:0]={1}'::int[];
+--> ERROR 0A000
+SELECT 'NaN'::numeric;
+--> ERROR 0A000
+SELECT 1::numeric(2, -1);
+--> ERROR 0A000
+SELECT 'infinity'::interval;
+--> ERROR 0A000
+CREATE TABLE shapes (p point);
+--> ERROR 0A000
+SELECT (repeat('[', 501) || repeat(']', 501))::jsonb;
+--> ERROR 54001
+SELECT length((repeat('[', 500) || repeat(']', 500))::jsonb::text);
+--> 1000
+
+-- Online indexes on the new types survive a checkpoint and later changes to an enum.
+CREATE TYPE state AS ENUM ('new', 'done');
+CREATE TABLE job (id int PRIMARY KEY, s state, doc jsonb, open boolean GENERATED ALWAYS AS (s = 'new'::state) STORED);
+INSERT INTO job (id, s, doc) SELECT g, 'new', jsonb_build_object('n', g) FROM generate_series(1, 100) g;
+--> COUNT 100
+CREATE UNIQUE INDEX CONCURRENTLY job_n ON job (((doc ->> 'n')::numeric)) WHERE s = ANY ('{new}');
+CHECKPOINT;
+BEGIN;
+INSERT INTO job (id, s, doc) VALUES (101, 'new', '{"n": 101}');
+--> COUNT 1
+ALTER TYPE state ADD VALUE 'draft' BEFORE 'new';
+ALTER TYPE state RENAME VALUE 'new' TO 'queued';
+INSERT INTO job (id, s, doc) VALUES (102, 'draft', '{"n": 1}');
+--> COUNT 1
+COMMIT;
+-- @reopen
+INSERT INTO job (id, s, doc) VALUES (103, 'queued', '{"n": 101.0}');
+--> ERROR 23505
+SELECT s FROM job WHERE id > 100 ORDER BY s;
+--> draft
+--> queued

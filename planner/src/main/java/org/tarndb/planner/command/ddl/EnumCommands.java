@@ -1,0 +1,129 @@
+package org.tarndb.planner.command.ddl;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.AddEnumValue;
+import org.tarndb.parser.ast.statement.CreateEnum;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.EnumDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.view.ReadView;
+
+/** CREATE TYPE, and the forms of ALTER TYPE that change the labels of an enum. */
+public final class EnumCommands {
+    private EnumCommands() {}
+
+    static void create(DdlContext ddl, CreateEnum node) {
+        TableName name = ddl.nameForCreate(node.name(), false);
+        if (!ddl.reserve(name, true)) {
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
+        }
+        ddl.schema().createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels())));
+    }
+
+    static void addValue(DdlContext ddl, AddEnumValue node) {
+        EnumDef type = lock(ddl, node.name()).definition();
+        if (node.ifNotExists() && type.labels().contains(node.label())) {
+            return;
+        }
+        String neighbor = node.neighbor();
+        int position = neighbor == null ? type.labels().size() : type.positionOf(neighbor) + (node.before() ? 0 : 1);
+        ddl.schema().replaceObject(new TypeDef(type.withLabel(position, node.label())));
+    }
+
+    /** Plans RENAME VALUE. {@code planners} creates query planners for the catalog at execution time. */
+    public static CommandPlan planRename(
+            RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
+        return DdlPlanner.command(
+                "ALTER TYPE",
+                ddl -> renameValue(
+                        ddl,
+                        node,
+                        () -> planners.apply(ddl.scope().view(), ddl.session().context())));
+    }
+
+    /** Renames a label in the type and in all stored SQL. Only binding the SQL tells which literals are labels. */
+    private static void renameValue(DdlContext ddl, RenameEnumValue node, Supplier<QueryPlanner> planners) {
+        TypeDef type = lock(ddl, node.name());
+        TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
+        List<TableDef> tables = ddl.dependencies().lockTablesUsing(type);
+        Catalog before = ddl.catalog();
+        List<ViewDef> views = new ArrayList<>();
+        for (ViewDef view : before.objects(ViewDef.class)) {
+            if (withoutEscapes(view.sql()).contains(withoutEscapes(node.label()))) {
+                ddl.schema().lock(view, LockMode.EXCLUSIVE);
+                views.add(rewrite(view, planners.get(), renamed));
+            }
+        }
+        ddl.schema().replaceObject(renamed);
+        views.forEach(ddl.schema()::replaceObject);
+        tables.forEach(table -> rewrite(ddl, table, before, renamed));
+    }
+
+    private static String withoutEscapes(String text) {
+        return text.replaceAll("['\\\\]", "");
+    }
+
+    private static ViewDef rewrite(ViewDef view, QueryPlanner planner, TypeDef renamed) {
+        Query query = (Query) new SqlParser().parse(view.sql());
+        planner.context().inStoredSql(() -> planner.plan(query));
+        return view.withQuery(
+                SqlPrinter.rewrite(query, new LabelRewriter(planner.context().coercer(), renamed)),
+                view.dependencies());
+    }
+
+    private static void rewrite(DdlContext ddl, TableDef table, Catalog before, TypeDef renamed) {
+        BindContext context = BindContext.of(before, SearchPath.DEFAULT);
+        ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
+        TableDef current = ddl.current(table);
+        StoredExpressions.rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
+            if (column < 0) {
+                binder.bind(expression);
+            } else {
+                binder.bindAssigned(expression, table.columns().get(column));
+            }
+            return new LabelRewriter(context.coercer(), renamed);
+        });
+    }
+
+    private static TypeDef lock(DdlContext ddl, QualifiedName name) {
+        return (TypeDef) Objects.requireNonNull(ddl.lock(name, ObjectType.TYPE, false));
+    }
+
+    /** A rewriter that prints the literals of an enum, and of its array type, with the new labels. */
+    private record LabelRewriter(Coercer coercer, TypeDef renamed) implements SqlRewriter {
+        @Override
+        public String string(String text) {
+            SqlType type = coercer.enumTypeOf(text);
+            return type == null || !renamed.isUsedBy(type)
+                    ? text
+                    : renamed.refresh(type).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);
+        }
+    }
+}
