@@ -355,11 +355,11 @@ class ConcurrentTagSqlTest {
         for (String statement : List.of("SELECT * FROM snapshot(#at, #n)", "CREATE TAG x ON #at VERSION #n")) {
             String template = statement.replace("#at", location);
             String between = sql.fails("42704", template.replace("#n", "3"));
-            assertTrue(between.contains("no version 3\n") && between.contains(" 2 and 4."), between);
+            assertTrue(between.matches("(?s).*no version 3\\s.*") && between.contains(" 2 and 4."), between);
             String above = sql.fails("42704", template.replace("#n", "6"));
-            assertTrue(above.contains("no version 6\n") && above.contains(" 5."), above);
+            assertTrue(above.matches("(?s).*no version 6\\s.*") && above.contains(" 5."), above);
             String below = sql.fails("42704", template.replace("#n", "1"));
-            assertTrue(below.contains("no version 1\n") && below.contains(" 2."), below);
+            assertTrue(below.matches("(?s).*no version 1\\s.*") && below.contains(" 2."), below);
         }
     }
 
