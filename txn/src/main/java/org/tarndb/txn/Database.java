@@ -234,7 +234,7 @@ public final class Database implements AutoCloseable {
         return runtime.context.sequences;
     }
 
-    /** Returns a name for a session's temporary schema that has never been used, without creating the schema. */
+    /** Returns a new, unique name for a session's temporary schema. Does not create the schema. */
     public String newTemporarySchemaName() {
         return SearchPath.TEMPORARY_ALIAS + "_" + runtime.context.nextObjectId();
     }

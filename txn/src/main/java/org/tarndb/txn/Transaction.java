@@ -113,8 +113,8 @@ public final class Transaction {
     }
 
     /**
-     * Returns the read view for a new query, which stays valid after the transaction ends. First waits until the
-     * commits that this transaction's changes are based on are confirmed.
+     * Returns the read view for a new query. The view stays valid after the transaction ends. First waits for the
+     * confirmation of any prepared commits that this transaction's changes depend on.
      *
      * @throws TarnException DEPENDENCY_ROLLED_BACK, LOCK_TIMEOUT, INTERRUPTED or the cancellation error
      */

@@ -149,12 +149,12 @@ class AlterTableModelTest {
 
         private void add(Transaction transaction, Model expected) {
             String name = "C" + ++lastColumn;
-            Long fillValue = random.nextInt(3) == 0 ? null : (long) random.nextInt(100);
+            Long missingValue = random.nextInt(3) == 0 ? null : (long) random.nextInt(100);
             alter(
                     transaction,
-                    new TableAlteration.AddColumn(new ColumnDef(name, SqlType.INTEGER, true, null), fillValue));
+                    new TableAlteration.AddColumn(new ColumnDef(name, SqlType.INTEGER, true, null), missingValue));
             expected.columns.add(name);
-            expected.rows.values().forEach(row -> row.put(name, fillValue));
+            expected.rows.values().forEach(row -> row.put(name, missingValue));
         }
 
         /** Drops a random column other than the indexed column B. */

@@ -181,15 +181,15 @@ class AlterTableTest {
         int[] runs = new int[1];
         Call<?> late = db.scheduler
                 .actor("late")
-                .call(() -> snapshot.execute("INSERT", Cancellation.never(), s -> {
+                .call(() -> snapshot.execute("INSERT", Cancellation.never(), statement -> {
                     runs[0]++;
-                    TableDef seen = s.view().catalog().table(TestDatabase.T);
+                    TableDef seen = statement.view().catalog().table(TestDatabase.T);
                     assertNotNull(seen);
                     if (runs[0] == 1) {
                         seen = before;
                     }
                     boolean mayBeNull = seen.columns().get(1).nullable();
-                    s.rows().insert(seen, seen.layout().encode(new Object[] {3L, mayBeNull ? null : 30L}));
+                    statement.rows().insert(seen, seen.layout().encode(new Object[] {3L, mayBeNull ? null : 30L}));
                     return 0;
                 }));
         if (readCommitted) {
@@ -292,7 +292,7 @@ class AlterTableTest {
             if (!done[0]) {
                 done[0] = true;
                 commitAlteration(ADD_C);
-                change(db.begin());
+                insertUpdateAndCommit(db.begin());
                 commitAlteration(new TableAlteration.AddColumn(new ColumnDef("D", SqlType.INTEGER, true, null), null));
                 commitAlteration(new TableAlteration.DropColumn(2, List.of(), false));
             }
@@ -312,7 +312,7 @@ class AlterTableTest {
         assertTrue(table.indexes().get(0).isPublic());
     }
 
-    private void change(Transaction transaction) {
+    private void insertUpdateAndCommit(Transaction transaction) {
         insert(transaction, db.table(), 0L, 5L, 1L);
         transaction.execute("UPDATE", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
@@ -367,13 +367,13 @@ class AlterTableTest {
     void typeChangeConflictsWithConcurrentlyBuiltIndex() {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
-        Transaction type = db.begin();
-        alter(type, B_TO_BIGINT);
+        Transaction typeChange = db.begin();
+        alter(typeChange, B_TO_BIGINT);
         db.startBuild("I", true);
         db.scheduler.background("tarn-build-I").unhold();
         db.scheduler.runUntilIdle();
         finish();
-        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(type::commit));
+        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(typeChange::commit));
         assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
         assertTrue(db.indexExists("I"));
         commitAlteration(B_TO_BIGINT);
@@ -395,15 +395,15 @@ class AlterTableTest {
     @Test
     void tableRewriteBlocksWritersUntilCommit() {
         db.load(1, 10, 2, 20);
-        Transaction type = db.begin();
-        alter(type, A_TO_BIGINT);
+        Transaction typeChange = db.begin();
+        alter(typeChange, A_TO_BIGINT);
         Call<?> insert = db.scheduler.actor("insert").call(() -> {
             Transaction other = db.begin();
             db.insert(other, 3, 30L);
             other.commit();
         });
         assertTrue(insert.isBlocked());
-        commit(type);
+        commit(typeChange);
         finish();
         assertEquals(SqlType.BIGINT, db.table().columns().get(0).type());
         insert.failure(); // The insert was planned with the old key type, so it may fail or be retried.

@@ -71,9 +71,9 @@ class BackupTest {
         backup(db);
         try (TestDatabase source = db) {
             try (Database opened = Database.open(TARGET, files.env(2), DatabaseOptions.defaults())) {
-                Transaction t = opened.begin(IsolationLevel.READ_COMMITTED, false);
-                source.insert(t, 9, 90L);
-                t.commit();
+                Transaction transaction = opened.begin(IsolationLevel.READ_COMMITTED, false);
+                source.insert(transaction, 9, 90L);
+                transaction.commit();
                 assertThrows(TarnException.class, () -> {
                     Transaction duplicate = opened.begin(IsolationLevel.READ_COMMITTED, false);
                     source.insert(duplicate, 10, 90L);
@@ -91,28 +91,28 @@ class BackupTest {
         boolean finished = false;
         for (long cut = 0; !finished; cut++) {
             SimulatedFileSystem files = new SimulatedFileSystem();
-            boolean reported = false;
+            boolean succeeded = false;
             try (TestDatabase db = database(files)) {
                 long cutAt = files.changes() + cut;
                 files.cutPowerAt(cutAt);
                 backup(db);
-                reported = true;
+                succeeded = true;
                 finished = files.changes() <= cutAt;
             } catch (TarnException e) {
                 assertEquals(ErrorCode.IO_ERROR, e.code());
             }
             for (long seed = 0; seed < 4; seed++) {
-                checkAfterCrash(files.crash(seed), reported, "crash point " + cut + ", seed " + seed);
+                checkAfterCrash(files.crash(seed), succeeded, "crash point " + cut + ", seed " + seed);
             }
-            checkAfterCrash(files.kill(), reported, "crash point " + cut + ", killed");
+            checkAfterCrash(files.kill(), succeeded, "crash point " + cut + ", killed");
         }
     }
 
-    private static void checkAfterCrash(SimulatedFileSystem files, boolean reported, String context) {
+    private static void checkAfterCrash(SimulatedFileSystem files, boolean succeeded, String context) {
         boolean started =
                 files.isDirectory(TARGET) && !files.list(TARGET).stream().allMatch(p -> p.endsWith("tarn.lock"));
         if (!started) {
-            assertTrue(!reported, context + ": a successful backup is missing");
+            assertTrue(!succeeded, context + ": a successful backup is missing");
             return;
         }
         try {
@@ -120,7 +120,7 @@ class BackupTest {
         } catch (TarnException e) {
             assertEquals(ErrorCode.CANNOT_CONNECT, e.code(), context + ": " + e);
             assertTrue(e.toString().contains("backup is incomplete"), e::toString);
-            assertTrue(!reported, context);
+            assertTrue(!succeeded, context);
             return;
         }
         assertEquals(ROWS, readBackup(files), context);
@@ -157,9 +157,9 @@ class BackupTest {
             List<Path> before = files.allFiles();
             TarnException e = assertThrows(TarnException.class, () -> backup(db));
             assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, e.code());
-            TarnException own = assertThrows(
+            TarnException ownDirectory = assertThrows(
                     TarnException.class, () -> db.database.backup(TestDatabase.DIRECTORY, Cancellation.never()));
-            assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, own.code());
+            assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, ownDirectory.code());
             assertEquals(before, files.allFiles());
             assertEquals(ROWS, readBackup(files));
         }

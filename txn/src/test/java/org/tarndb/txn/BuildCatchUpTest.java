@@ -23,8 +23,8 @@ class BuildCatchUpTest {
     }
 
     /** Inserts, updates and deletes rows across the whole key range. */
-    private static Writer changes(BuildFixture s) {
-        return s.writer()
+    private static Writer changes(BuildFixture fixture) {
+        return fixture.writer()
                 .insert(1, 10L)
                 .insert(5, 50L)
                 .insert(9, 90L)
@@ -46,12 +46,12 @@ class BuildCatchUpTest {
     }
 
     private static void run(long stepRows, boolean unique, int stepsBefore, String outcome) {
-        try (BuildFixture s = new BuildFixture(steps(stepRows), ROWS)) {
-            s.start(unique);
-            s.runSteps(stepsBefore);
+        try (BuildFixture fixture = new BuildFixture(steps(stepRows), ROWS)) {
+            fixture.start(unique);
+            fixture.runSteps(stepsBefore);
             Writer[] writer = new Writer[1];
-            s.stepWhile(() -> {
-                writer[0] = changes(s);
+            fixture.stepWhile(() -> {
+                writer[0] = changes(fixture);
                 if (!outcome.equals("in progress")) {
                     writer[0].prepare();
                 }
@@ -63,16 +63,16 @@ class BuildCatchUpTest {
                 case "confirmed" -> {}
                 case "journal error" -> writer[0].failJournalWrite();
                 case "in progress" -> {
-                    s.step();
+                    fixture.step();
                     writer[0].prepare().confirm();
                 }
                 default -> writer[0].confirm();
             }
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
             if (outcome.equals("journal error")) {
-                s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
+                fixture.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
             } else {
-                s.assertRows(1, 10, 2, 21, 4, 40, 5, 50, 8, 81, 9, 90);
+                fixture.assertRows(1, 10, 2, 21, 4, 40, 5, 50, 8, 81, 9, 90);
             }
         }
     }
@@ -80,93 +80,97 @@ class BuildCatchUpTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void catchesUpWhenScannedVersionRollsBack(boolean unique) {
-        try (BuildFixture s = new BuildFixture(steps(100), ROWS)) {
-            s.start(unique);
-            Writer t = changes(s).prepare();
-            assertEquals(PREPARED, s.stepWhile(t::failJournalWrite));
-            s.finishSuccessfully();
-            s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
+        try (BuildFixture fixture = new BuildFixture(steps(100), ROWS)) {
+            fixture.start(unique);
+            Writer writer = changes(fixture).prepare();
+            assertEquals(PREPARED, fixture.stepWhile(writer::failJournalWrite));
+            fixture.finishSuccessfully();
+            fixture.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
         }
     }
 
     @Test
     void retriesWhenPreviousStepRollsBack() {
-        try (BuildFixture s = new BuildFixture(steps(2), ROWS)) {
-            s.start(true);
-            Writer t = changes(s).prepare();
-            s.step(PREPARED);
-            assertEquals(RETRY, s.stepWhile(t::failJournalWrite), "the step's starting cursor was rolled back");
-            s.finishSuccessfully();
-            s.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
+        try (BuildFixture fixture = new BuildFixture(steps(2), ROWS)) {
+            fixture.start(true);
+            Writer writer = changes(fixture).prepare();
+            fixture.step(PREPARED);
+            assertEquals(
+                    RETRY, fixture.stepWhile(writer::failJournalWrite), "the step's starting cursor was rolled back");
+            fixture.finishSuccessfully();
+            fixture.assertRows(2, 20, 4, 40, 6, 60, 8, 80);
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void waitsForDuplicatePreparedDuringStep(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(steps(100), ROWS)) {
-            s.start(true);
-            Writer[] t = new Writer[1];
+        try (BuildFixture fixture = new BuildFixture(steps(100), ROWS)) {
+            fixture.start(true);
+            Writer[] writer = new Writer[1];
             assertEquals(
-                    WAIT, s.stepWhile(() -> t[0] = s.writer().insert(5, 20L).prepare()));
+                    WAIT,
+                    fixture.stepWhile(
+                            () -> writer[0] = fixture.writer().insert(5, 20L).prepare()));
             if (confirmed) {
-                t[0].confirm();
-                s.step(DUPLICATE);
-                s.finishWithDuplicate(20);
+                writer[0].confirm();
+                fixture.step(DUPLICATE);
+                fixture.finishWithDuplicate(20);
             } else {
-                t[0].failJournalWrite();
-                s.finishSuccessfully();
+                writer[0].failJournalWrite();
+                fixture.finishSuccessfully();
             }
         }
     }
 
     @Test
     void failsOnDuplicateConfirmedDuringStep() {
-        try (BuildFixture s = new BuildFixture(steps(100), ROWS)) {
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(steps(100), ROWS)) {
+            fixture.start(true);
             assertEquals(
                     DUPLICATE,
-                    s.stepWhile(() -> s.writer().insert(5, 20L).prepare().confirm()));
-            s.finishWithDuplicate(20);
+                    fixture.stepWhile(
+                            () -> fixture.writer().insert(5, 20L).prepare().confirm()));
+            fixture.finishWithDuplicate(20);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"confirmed", "prepared, confirmed", "journal error"})
     void ignoresDuplicateRepairedDuringStep(String outcome) {
-        try (BuildFixture s = new BuildFixture(steps(100), 1, 7, 2, 7, 3, 30)) {
-            s.start(true);
-            Writer[] t = new Writer[1];
-            assertNotEquals(DUPLICATE, s.stepWhile(() -> {
-                t[0] = s.writer().update(2, 8L).prepare();
+        try (BuildFixture fixture = new BuildFixture(steps(100), 1, 7, 2, 7, 3, 30)) {
+            fixture.start(true);
+            Writer[] writer = new Writer[1];
+            assertNotEquals(DUPLICATE, fixture.stepWhile(() -> {
+                writer[0] = fixture.writer().update(2, 8L).prepare();
                 if (outcome.equals("confirmed")) {
-                    t[0].confirm();
+                    writer[0].confirm();
                 }
             }));
             if (outcome.equals("journal error")) {
-                t[0].failJournalWrite();
-                s.step(DUPLICATE);
-                s.finishWithDuplicate(7);
+                writer[0].failJournalWrite();
+                fixture.step(DUPLICATE);
+                fixture.finishWithDuplicate(7);
             } else {
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             }
         }
     }
 
     @Test
     void allowsKeySwapDuringStep() {
-        try (BuildFixture s = new BuildFixture(steps(100), ROWS)) {
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(steps(100), ROWS)) {
+            fixture.start(true);
             assertEquals(
                     PREPARED,
-                    s.stepWhile(() -> s.writer()
+                    fixture.stepWhile(() -> fixture.writer()
                             .update(2, 1L)
                             .update(4, 20L)
                             .update(2, 40L)
                             .prepare()
                             .confirm()));
-            s.finishSuccessfully();
-            s.assertRows(2, 40, 4, 20, 6, 60, 8, 80);
+            fixture.finishSuccessfully();
+            fixture.assertRows(2, 40, 4, 20, 6, 60, 8, 80);
         }
     }
 
@@ -174,20 +178,20 @@ class BuildCatchUpTest {
     @ParameterizedTest
     @ValueSource(ints = {63, 64, 65, 300})
     void catchesUpWithLargeBacklog(int changes) {
-        try (BuildFixture s = new BuildFixture(steps(1_000), ROWS)) {
-            s.start(true);
-            s.stepWhile(() -> {
-                Writer t = s.writer();
-                t.submit(() -> {
+        try (BuildFixture fixture = new BuildFixture(steps(1_000), ROWS)) {
+            fixture.start(true);
+            fixture.stepWhile(() -> {
+                Writer writer = fixture.writer();
+                writer.submit(() -> {
                             for (long a = 100; a < 100 + changes; a++) {
-                                s.db.insert(t.transaction, a, 1_000 + a);
+                                fixture.db.insert(writer.transaction, a, 1_000 + a);
                             }
                         })
                         .result();
-                t.prepare().confirm();
+                writer.prepare().confirm();
             });
-            s.finishSuccessfully();
-            assertEquals(4 + changes, s.db.rows().size());
+            fixture.finishSuccessfully();
+            assertEquals(4 + changes, fixture.db.rows().size());
         }
     }
 }

@@ -38,7 +38,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 class BuildControlTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
-    private static final Predicate<String> BUILDS = name -> name.contains("tarn-build");
+    private static final Predicate<String> BUILD_THREADS = name -> name.contains("tarn-build");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -64,7 +64,7 @@ class BuildControlTest {
         assertEquals(reason, build.status().waitReason(), () -> build.status().toString());
     }
 
-    private static IndexBuild running(TestDatabase db) {
+    private static IndexBuild runningBuild(TestDatabase db) {
         IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
         assertNotNull(build);
         return build;
@@ -77,8 +77,8 @@ class BuildControlTest {
         db.scheduler.runUntilIdle();
         close.result();
         db.close();
-        try (TestDatabase reopened = open(BUILDS)) {
-            IndexBuild build = running(reopened);
+        try (TestDatabase reopened = open(BUILD_THREADS)) {
+            IndexBuild build = runningBuild(reopened);
             alter(reopened, build, BuildSettings.DEFAULT);
             finish(reopened, build);
             assertEquals(rows, reopened.rows());
@@ -169,7 +169,7 @@ class BuildControlTest {
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.PAUSED, build.status().phase());
         assertWaits(BuildWait.Reason.RESUME, build);
-        assertEquals(Set.of("(10, 1)"), db.entries("I"), "the row that was read");
+        assertEquals(Set.of("(10, 1)"), db.entries("I"), "the scanned row stays indexed");
         db.scheduler.advance(100 * SECOND);
         db.scheduler.runUntilIdle();
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
@@ -187,7 +187,7 @@ class BuildControlTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void settingsAndPauseSurviveRestart(boolean crash) {
-        TestDatabase db = open(BUILDS);
+        TestDatabase db = open(BUILD_THREADS);
         db.load(1, 10, 2, 20);
         IndexBuild build = start(db, true, ONE_ROW_PER_SECOND.withMemoryBytes(1 << 20));
         BuildSettings settings = new BuildSettings(7, 2 << 20, true);
@@ -204,7 +204,7 @@ class BuildControlTest {
         }
         TestDatabase reopened = open(name -> false);
         reopened.scheduler.runUntilIdle();
-        IndexBuild resumed = running(reopened);
+        IndexBuild resumed = runningBuild(reopened);
         assertEquals(settings, resumed.status().settings());
         assertEquals(BuildPhase.PAUSED, resumed.status().phase());
         assertEquals(Set.of(), reopened.entries("I"));
@@ -231,7 +231,7 @@ class BuildControlTest {
     @ParameterizedTest
     @EnumSource(Stage.class)
     void closingDoesNotWaitForABuild(Stage stage) {
-        TestDatabase db = open(stage == Stage.NOT_STARTED ? BUILDS : name -> false);
+        TestDatabase db = open(stage == Stage.NOT_STARTED ? BUILD_THREADS : name -> false);
         db.load(1, 10, 2, 20, 3, 30);
         IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         db.scheduler.runUntilIdle();
@@ -246,138 +246,147 @@ class BuildControlTest {
 
     @Test
     void statusNamesTransactionWithPendingDuplicate() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1, 2, 2)) {
-            Writer t = s.writer().insert(3, 2L);
-            s.start(true);
-            t.prepare();
-            Writer later = s.writer().insert(9, 9L).prepare();
-            s.runBuild();
-            BuildStatus status = s.build().status();
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1, 2, 2)) {
+            Writer writer = fixture.writer().insert(3, 2L);
+            fixture.start(true);
+            writer.prepare();
+            Writer later = fixture.writer().insert(9, 9L).prepare();
+            fixture.runBuild();
+            BuildStatus status = fixture.build().status();
             assertEquals(BuildPhase.WAITING_FOR_DUPLICATE, status.phase());
             assertEquals(BuildWait.Reason.DUPLICATE, status.waitReason());
             assertEquals(
-                    List.of(t.transaction.id().toString()), status.blockers(), "later transactions are not listed");
-            t.failJournalWrite();
+                    List.of(writer.transaction.id().toString()),
+                    status.blockers(),
+                    "later transactions are not listed");
+            writer.failJournalWrite();
             later.assertRolledBack();
-            s.finishSuccessfully();
-            assertTrue(s.build().status().metrics().restarts() > 0);
-            assertNull(s.build().status().waitReason());
+            fixture.finishSuccessfully();
+            assertTrue(fixture.build().status().metrics().restarts() > 0);
+            assertNull(fixture.build().status().waitReason());
         }
     }
 
     @Test
     void statusNamesBlockersOfActivation() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
-            s.start(true);
-            Writer t = s.writer().insert(2, 2L).prepare();
-            s.runBuild();
-            BuildStatus status = s.build().status();
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            fixture.runBuild();
+            BuildStatus status = fixture.build().status();
             assertEquals(BuildPhase.ACTIVATING, status.phase());
             assertEquals(BuildWait.Reason.ACTIVATION, status.waitReason());
-            assertEquals(List.of(t.transaction.id().toString()), status.blockers());
-            t.confirm();
-            status = s.build().status();
-            if (!s.build().isEnded()) {
+            assertEquals(List.of(writer.transaction.id().toString()), status.blockers());
+            writer.confirm();
+            status = fixture.build().status();
+            if (!fixture.build().isEnded()) {
                 assertEquals(List.of("JOURNAL"), status.blockers(), "the activation waits for its journal record");
             }
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void registrationCanBeCanceled(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
-            Writer t = s.writer().insert(2, 2L).prepare();
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
             Cancellation cancellation = new Cancellation();
-            Actor session = s.db.scheduler.actor("session");
-            Call<IndexBuild> create = session.call(
-                    () -> s.db.database.builds().start(s.db.table(), TestDatabase.indexOnB("I", true), cancellation));
+            Actor session = fixture.db.scheduler.actor("session");
+            Call<IndexBuild> create = session.call(() -> fixture.db
+                    .database
+                    .builds()
+                    .start(fixture.db.table(), TestDatabase.indexOnB("I", true), cancellation));
             assertTrue(create.isBlocked());
-            List<BuildStatus> statuses = s.db.database.builds().statuses();
+            List<BuildStatus> statuses = fixture.db.database.builds().statuses();
             assertEquals(BuildPhase.REGISTERING, statuses.get(0).phase());
-            assertEquals(List.of(t.transaction.id().toString()), statuses.get(0).blockers());
-            IndexBuild build = s.db.database.builds().find(BuildFixture.INDEX);
-            assertNotNull(build, "ALTER INDEX finds it");
+            assertEquals(
+                    List.of(writer.transaction.id().toString()), statuses.get(0).blockers());
+            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
+            assertNotNull(build, "a build must be visible while it is registering");
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
-            s.db.scheduler.runUntilIdle();
+            fixture.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.QUERY_CANCELED,
                     create.failure(TarnException.class).code());
             if (confirmed) {
-                t.confirm();
+                writer.confirm();
             } else {
-                t.failJournalWrite();
+                writer.failJournalWrite();
             }
-            s.db.scheduler.background("tarn-build").unhold();
-            s.confirmAll();
-            s.confirmAll();
+            fixture.db.scheduler.background("tarn-build").unhold();
+            fixture.confirmAll();
+            fixture.confirmAll();
             assertEquals(
                     BuildPhase.CANCELED,
                     build.status().phase(),
                     () -> build.status().toString());
-            assertFalse(s.db.indexExists("I"));
+            assertFalse(fixture.db.indexExists("I"));
         }
     }
 
     @Test
     void registrationRetryFailsWhenTableIsDropped() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
-            Writer t = s.writer().insert(2, 2L).prepare();
-            Call<IndexBuild> create = s.db.scheduler
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            Call<IndexBuild> create = fixture.db
+                    .scheduler
                     .actor("session")
-                    .call(() -> s.db.database.builds().start(s.db.table(), TestDatabase.indexOnB("I", true)));
-            IndexBuild build = s.db.database.builds().find(BuildFixture.INDEX);
+                    .call(() ->
+                            fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
             assertNotNull(build);
-            Transaction ddl = s.db.begin();
-            s.db.journal.reject(s.db.journal.pendingCsns().get(0));
-            s.db.run("DROP TABLE", () -> {
+            Transaction ddl = fixture.db.begin();
+            fixture.db.journal.reject(fixture.db.journal.pendingCsns().get(0));
+            fixture.db.run("DROP TABLE", () -> {
                 ddl.execute("DROP TABLE", Cancellation.never(), statement -> {
-                    statement.schema().dropTable(s.db.table());
+                    statement.schema().dropTable(fixture.db.table());
                     return 0;
                 });
                 ddl.commit();
             });
-            s.db.scheduler.runUntilIdle();
-            t.assertRolledBack();
+            fixture.db.scheduler.runUntilIdle();
+            writer.assertRolledBack();
             assertEquals(
                     ErrorCode.UNDEFINED_TABLE,
                     create.failure(TarnException.class).code());
             assertEquals(BuildPhase.FAILED, build.status().phase());
-            assertNull(s.db.database.builds().find(BuildFixture.INDEX));
+            assertNull(fixture.db.database.builds().find(BuildFixture.INDEX));
         }
     }
 
     @Test
     void originalHandleCancelsRetriedRegistration() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
-            Writer t = s.writer().insert(2, 2L).prepare();
-            Call<IndexBuild> create = s.db.scheduler
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            Call<IndexBuild> create = fixture.db
+                    .scheduler
                     .actor("session")
-                    .call(() -> s.db.database.builds().start(s.db.table(), TestDatabase.indexOnB("I", true)));
-            IndexBuild build = s.db.database.builds().find(BuildFixture.INDEX);
+                    .call(() ->
+                            fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", true)));
+            IndexBuild build = fixture.db.database.builds().find(BuildFixture.INDEX);
             assertNotNull(build);
-            t.failJournalWrite();
+            writer.failJournalWrite();
             assertTrue(create.isBlocked(), "the registration is retried");
             build.cancel("test request");
-            s.db.scheduler.runUntilIdle();
+            fixture.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.INDEX_BUILD_CANCELED,
                     create.failure(TarnException.class).code());
-            s.db.scheduler.background("tarn-build").unhold();
-            s.confirmAll();
-            s.confirmAll();
+            fixture.db.scheduler.background("tarn-build").unhold();
+            fixture.confirmAll();
+            fixture.confirmAll();
             assertEquals(
                     BuildPhase.CANCELED,
                     build.status().phase(),
                     () -> build.status().toString());
-            assertFalse(s.db.indexExists("I"));
+            assertFalse(fixture.db.indexExists("I"));
         }
     }
 
     @Test
     void callsListenerOnWaitingThread() {
-        TestDatabase db = open(BUILDS);
+        TestDatabase db = open(BUILD_THREADS);
         db.load(1, 10, 2, 20, 3, 30, 4, 40);
         IndexBuild build = start(db, true, ONE_ROW_PER_SECOND);
         List<String> reports = new ArrayList<>();
@@ -405,17 +414,18 @@ class BuildControlTest {
 
     @Test
     void listenerExceptionEndsWaitButNotBuild() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
-            s.start(true);
-            IndexBuild build = s.build();
-            Call<?> waiting = s.db.scheduler
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT, 1, 1)) {
+            fixture.start(true);
+            IndexBuild build = fixture.build();
+            Call<?> waiting = fixture.db
+                    .scheduler
                     .actor("session")
                     .call(() -> build.await(Cancellation.never(), status -> {
                         throw new IllegalStateException("test request");
                     }));
             assertEquals(
                     "test request", waiting.failure(IllegalStateException.class).getMessage());
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 
@@ -427,12 +437,12 @@ class BuildControlTest {
             IndexBuild build = start(db, false, BuildSettings.DEFAULT);
             db.scheduler.runUntilIdle();
             assertTrue(build.isEnded());
-            Transaction t = db.begin();
-            t.execute("DROP INDEX", Cancellation.never(), statement -> {
+            Transaction transaction = db.begin();
+            transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
                 statement.schema().dropIndex(BuildFixture.INDEX);
                 return 0;
             });
-            db.run("commit", t::commit);
+            db.run("commit", transaction::commit);
         }
         start(db, false, BuildSettings.DEFAULT);
         db.scheduler.runUntilIdle();

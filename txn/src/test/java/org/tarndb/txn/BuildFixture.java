@@ -39,7 +39,7 @@ import org.tarndb.txn.view.TableView;
  */
 final class BuildFixture implements AutoCloseable {
     static final TableName INDEX = new TableName("public", "I");
-    private static final int SNAPSHOTS = 16;
+    private static final int MAX_SNAPSHOTS = 16;
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
     /** A read snapshot and the rows that it must always return. */
@@ -112,7 +112,7 @@ final class BuildFixture implements AutoCloseable {
         Writer prepare() {
             Call<?> call = actor.call(transaction::commit);
             commit = call;
-            assertTrue(call.isBlocked(), "the commit is in the limbo: " + call.failure());
+            assertTrue(call.isBlocked(), "the commit must be in the limbo: " + call.failure());
             List<Long> pending = db.journal.pendingCsns();
             csn = pending.get(pending.size() - 1);
             check();
@@ -298,7 +298,7 @@ final class BuildFixture implements AutoCloseable {
         if (snapshots.isEmpty() || snapshots.get(snapshots.size() - 1).view.csn() != now.csn()) {
             snapshots.add(new Snapshot(now, rows(now)));
         }
-        if (snapshots.size() > SNAPSHOTS) {
+        if (snapshots.size() > MAX_SNAPSHOTS) {
             snapshots.remove(0);
         }
         for (Snapshot snapshot : snapshots) {

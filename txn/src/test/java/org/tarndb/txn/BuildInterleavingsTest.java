@@ -73,19 +73,19 @@ class BuildInterleavingsTest {
     private static void run(Kind kind, boolean unique, int position, List<Boolean> turns, boolean confirmed) {
         String name = kind + (unique ? ", unique" : "") + ", position " + position + ", turns of the writer " + turns
                 + (confirmed ? ", confirmed" : ", journal error");
-        try (BuildFixture s = new BuildFixture(ROWS)) {
-            Writer writer = s.writer();
+        try (BuildFixture fixture = new BuildFixture(ROWS)) {
+            Writer writer = fixture.writer();
             int writerEvents = 0;
             int buildEvents = 0;
             for (boolean writersTurn : turns) {
                 if (writersTurn) {
                     writerEvent(writer, writerEvents++, kind, position, confirmed);
                 } else {
-                    buildEvent(s, buildEvents++, unique);
+                    buildEvent(fixture, buildEvents++, unique);
                 }
             }
-            s.finishSuccessfully();
-            s.assertRows(confirmed ? after(kind, position) : before());
+            fixture.finishSuccessfully();
+            fixture.assertRows(confirmed ? after(kind, position) : before());
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(name + ": " + e.getMessage(), e);
         }
@@ -117,13 +117,13 @@ class BuildInterleavingsTest {
         }
     }
 
-    private static void buildEvent(BuildFixture s, int number, boolean unique) {
+    private static void buildEvent(BuildFixture fixture, int number, boolean unique) {
         if (number == 0) {
-            s.start(unique);
+            fixture.start(unique);
         } else if (number < BUILD_EVENTS - 1) {
-            s.step();
+            fixture.step();
         } else {
-            s.activate();
+            fixture.activate();
         }
     }
 

@@ -91,10 +91,14 @@ class BuildInterruptionTest {
     static Stream<Arguments> cases() {
         return Stream.of(Stage.values())
                 .flatMap(stage -> Stream.of(Event.values())
-                        .filter(event -> stage != Stage.REGISTERING
-                                || event != Event.DROP_INDEX) // The index is not visible yet. Closing would roll
-                        // back an undecided commit and the
-                        // removal queued behind it.
+                        .filter(
+                                event -> stage != Stage.REGISTERING
+                                        || event
+                                                != Event
+                                                        .DROP_INDEX) // During registration the index is not visible, so
+                                                                     // it cannot be dropped.
+                        // CANCEL_AND_CLOSE is skipped if a commit is undecided, because closing would also roll
+                        // back the index removal.
                         .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
                         .flatMap(event -> stage.hasUndecided()
                                 ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))
@@ -177,7 +181,7 @@ class BuildInterruptionTest {
             case READING -> stopAt(db, status -> status.rowsDone() > 0);
             case CATCHING_UP -> {
                 stopAt(db, status -> status.rowsDone() > 0);
-                change(db);
+                commitBacklog(db);
                 stopAt(db, status -> status.phase() == BuildPhase.CATCHING_UP);
             }
             default -> {}
@@ -235,7 +239,7 @@ class BuildInterruptionTest {
     }
 
     /** Commits enough changes to force a catch-up round. */
-    private static void change(TestDatabase db) {
+    private static void commitBacklog(TestDatabase db) {
         long[] pairs = new long[(int) (2 * CHANGES)];
         for (int i = 0; i < CHANGES; i++) {
             pairs[2 * i] = 10L * i + 1;
@@ -251,7 +255,7 @@ class BuildInterruptionTest {
         actor.call(() -> db.insert(transaction, a, b)).result();
         undecided = actor.call(transaction::commit);
         db.scheduler.runUntilIdle();
-        assertTrue(undecided.isBlocked(), "the quorum is awaited");
+        assertTrue(undecided.isBlocked(), "the commit must wait for the quorum");
     }
 
     private static IndexBuild build(TestDatabase db) {

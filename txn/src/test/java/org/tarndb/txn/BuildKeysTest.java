@@ -60,10 +60,10 @@ class BuildKeysTest {
 
     private void loadWithNull() {
         db.load(1, 10, 2, 20, 4, 40, 5, 50);
-        Transaction t = db.begin();
-        db.insert(t, 3, null);
-        db.insert(t, 6, null);
-        db.run("commit", t::commit);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 3, null);
+        db.insert(transaction, 6, null);
+        db.run("commit", transaction::commit);
     }
 
     @ParameterizedTest
@@ -101,17 +101,17 @@ class BuildKeysTest {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         IndexBuild first = start("I", List.of(new IndexColumn(1, false, false)), true);
         IndexBuild second = start("J", List.of(new IndexColumn(1, true, true)), false);
-        IndexBuild failing = start("K", List.of(new IndexColumn(1, false, false)), true);
-        Transaction t = db.begin();
-        db.update(t, 2, 21L);
-        db.insert(t, 0, 5L);
-        Call<?> commit = db.scheduler.actor("T").call(t::commit);
+        IndexBuild canceled = start("K", List.of(new IndexColumn(1, false, false)), true);
+        Transaction transaction = db.begin();
+        db.update(transaction, 2, 21L);
+        db.insert(transaction, 0, 5L);
+        Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
         for (String name : List.of("I", "J", "K")) {
             db.scheduler.background("tarn-build-" + name).unhold();
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();
-        failing.cancel("test request");
+        canceled.cancel("test request");
         db.scheduler.runUntilIdle();
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
@@ -119,7 +119,7 @@ class BuildKeysTest {
         acknowledge();
         assertEquals(BuildPhase.DONE, first.status().phase());
         assertEquals(BuildPhase.DONE, second.status().phase());
-        assertEquals(BuildPhase.CANCELED, failing.status().phase());
+        assertEquals(BuildPhase.CANCELED, canceled.status().phase());
         assertTrue(db.indexExists("I") && db.indexExists("J") && !db.indexExists("K"));
         db.checkNoLeaks();
         db.close();
@@ -132,7 +132,8 @@ class BuildKeysTest {
         TableDef table = ddl.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                s -> s.schema()
+                statement -> statement
+                        .schema()
                         .createTable(new TableSpec(
                                 name,
                                 List.of(new ColumnDef("X", SqlType.INTEGER, true, null)),
@@ -158,13 +159,13 @@ class BuildKeysTest {
     }
 
     private void insert(TableDef table, @Nullable Long... values) {
-        Transaction t = db.begin();
-        t.execute("INSERT", Cancellation.never(), statement -> {
+        Transaction transaction = db.begin();
+        transaction.execute("INSERT", Cancellation.never(), statement -> {
             for (@Nullable Long value : values) {
                 statement.rows().insert(table, table.layout().encode(new Object[] {value}));
             }
             return 0;
         });
-        db.run("commit", t::commit);
+        db.run("commit", transaction::commit);
     }
 }

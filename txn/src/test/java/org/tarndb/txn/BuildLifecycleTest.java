@@ -32,35 +32,36 @@ class BuildLifecycleTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void canceledBuildRemovesIndexWithoutAffectingWriters(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer inProgress = s.writer().insert(3, 3L);
-            s.start(true);
-            s.runSteps(steps);
-            Writer prepared = s.writer().update(1, 10L).prepare();
-            Writer rolledBack = s.writer().update(2, 20L).prepare();
-            s.build().cancel("test request");
-            s.runBuild();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer inProgress = fixture.writer().insert(3, 3L);
+            fixture.start(true);
+            fixture.runSteps(steps);
+            Writer prepared = fixture.writer().update(1, 10L).prepare();
+            Writer rolledBack = fixture.writer().update(2, 20L).prepare();
+            fixture.build().cancel("test request");
+            fixture.runBuild();
             rolledBack.failJournalWrite();
             prepared.confirm();
-            s.finishWith(BuildPhase.CANCELED);
-            assertFalse(s.db.indexExists("I"));
+            fixture.finishWith(BuildPhase.CANCELED);
+            assertFalse(fixture.db.indexExists("I"));
             inProgress.prepare().confirm();
-            s.assertRows(1, 10, 2, 2, 3, 3);
+            fixture.assertRows(1, 10, 2, 2, 3, 3);
         }
     }
 
     @Test
     void failedBuildReportsRowsWithoutAffectingWriters() {
-        try (BuildFixture s = new BuildFixture(1, 7, 2, 7)) {
-            s.start(true);
-            Writer inProgress = s.writer().insert(3, 7L);
-            Writer prepared = s.writer().insert(4, 4L).prepare();
-            s.runBuild();
+        try (BuildFixture fixture = new BuildFixture(1, 7, 2, 7)) {
+            fixture.start(true);
+            Writer inProgress = fixture.writer().insert(3, 7L);
+            Writer prepared = fixture.writer().insert(4, 4L).prepare();
+            fixture.runBuild();
             prepared.confirm();
-            s.finishWithDuplicate(7);
+            fixture.finishWithDuplicate(7);
             inProgress.prepare().confirm();
-            s.assertRows(1, 7, 2, 7, 3, 7, 4, 4);
-            TarnException e = assertThrows(TarnException.class, () -> s.build().await(Cancellation.never()));
+            fixture.assertRows(1, 7, 2, 7, 3, 7, 4, 4);
+            TarnException e =
+                    assertThrows(TarnException.class, () -> fixture.build().await(Cancellation.never()));
             assertEquals(ErrorCode.UNIQUE_VIOLATION, e.code());
             String message = e.getMessage();
             assertNotNull(message);
@@ -71,21 +72,21 @@ class BuildLifecycleTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void dropTableCancelsBuildOnlyWhenConfirmed(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(1);
-            Writer ddl = s.writer();
-            ddl.submit(() -> dropTable(s, ddl)).result();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer ddl = fixture.writer();
+            ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare();
-            s.runBuild();
-            assertFalse(s.build().isEnded(), "the drop may still be rolled back");
+            fixture.runBuild();
+            assertFalse(fixture.build().isEnded(), "the drop may still be rolled back");
             if (confirmed) {
                 ddl.confirm();
-                s.runBuild();
-                assertEquals(BuildPhase.CANCELED, s.build().status().phase());
+                fixture.runBuild();
+                assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
             } else {
                 ddl.failJournalWrite();
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             }
         }
     }
@@ -93,29 +94,29 @@ class BuildLifecycleTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void canceledBuildWaitsForThePreparedDropOfItsTable(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(1);
-            Writer ddl = s.writer();
-            ddl.submit(() -> dropTable(s, ddl)).result();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer ddl = fixture.writer();
+            ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare();
-            s.build().cancel("injected by test");
-            s.runBuild();
-            assertFalse(s.build().isEnded(), "the drop may still be rolled back");
+            fixture.build().cancel("injected by test");
+            fixture.runBuild();
+            assertFalse(fixture.build().isEnded(), "the drop may still be rolled back");
             if (confirmed) {
                 ddl.confirm();
-                s.runBuild();
-                assertEquals(BuildPhase.CANCELED, s.build().status().phase());
+                fixture.runBuild();
+                assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
             } else {
                 ddl.failJournalWrite();
-                s.finishWith(BuildPhase.CANCELED);
-                assertFalse(s.db.indexExists("I"), "the canceled index must be removed");
+                fixture.finishWith(BuildPhase.CANCELED);
+                assertFalse(fixture.db.indexExists("I"), "the canceled index must be removed");
             }
         }
     }
 
-    private static void dropTable(BuildFixture s, Writer ddl) {
-        TableDef table = s.db.table();
+    private static void dropTable(BuildFixture fixture, Writer ddl) {
+        TableDef table = fixture.db.table();
         ddl.transaction.execute("DROP TABLE T", Cancellation.never(), statement -> {
             statement.schema().dropTable(table);
             return 0;
@@ -124,88 +125,88 @@ class BuildLifecycleTest {
 
     @Test
     void earlierWriterCommitsAfterIndexIsDropped() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.finishSuccessfully();
-            Writer t = s.writer().insert(3, 3L);
-            Writer ddl = s.writer();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.finishSuccessfully();
+            Writer writer = fixture.writer().insert(3, 3L);
+            Writer ddl = fixture.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
                         statement.schema().dropIndex(BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();
             ddl.prepare().confirm();
-            t.prepare().confirm();
-            assertFalse(s.db.indexExists("I"));
-            s.assertRows(1, 1, 2, 2, 3, 3);
+            writer.prepare().confirm();
+            assertFalse(fixture.db.indexExists("I"));
+            fixture.assertRows(1, 1, 2, 2, 3, 3);
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void dropIndexCancelsBuildOnlyWhenConfirmed(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(false);
-            s.runSteps(1);
-            Writer ddl = s.writer();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(false);
+            fixture.runSteps(1);
+            Writer ddl = fixture.writer();
             ddl.submit(() -> ddl.transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
                         statement.schema().dropIndex(BuildFixture.INDEX);
                         return 0;
                     }))
                     .result();
             ddl.prepare();
-            s.runBuild();
-            assertFalse(s.build().isEnded(), "the drop may still be rolled back");
+            fixture.runBuild();
+            assertFalse(fixture.build().isEnded(), "the drop may still be rolled back");
             if (confirmed) {
                 ddl.confirm();
-                s.finishWith(BuildPhase.CANCELED);
-                assertFalse(s.db.indexExists("I"));
+                fixture.finishWith(BuildPhase.CANCELED);
+                assertFalse(fixture.db.indexExists("I"));
             } else {
                 ddl.failJournalWrite();
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             }
         }
     }
 
     @Test
     void retriesActivationAfterCascadingRollback() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(2);
-            Writer t = s.writer().update(1, 5L).prepare();
-            s.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, s.build().status().phase());
-            t.failJournalWrite();
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(2);
+            Writer writer = fixture.writer().update(1, 5L).prepare();
+            fixture.runBuild();
+            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
+            writer.failJournalWrite();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2);
         }
     }
 
     @Test
     void rejectsActivationAfterStepRolledBack() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            Writer t = s.writer().update(1, 5L).prepare();
-            s.runSteps(2);
-            s.step(ManualBuild.Outcome.COMPLETE);
-            t.failJournalWrite();
-            assertEquals(ManualBuild.Outcome.RETRY, s.activate());
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().update(1, 5L).prepare();
+            fixture.runSteps(2);
+            fixture.step(ManualBuild.Outcome.COMPLETE);
+            writer.failJournalWrite();
+            assertEquals(ManualBuild.Outcome.RETRY, fixture.activate());
+            fixture.finishSuccessfully();
         }
     }
 
     @Test
     void cancelDuringActivationRemovesIndex() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            s.start(true);
-            Writer t = s.writer().insert(2, 2L).prepare();
-            s.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, s.build().status().phase());
-            s.build().cancel("test request");
-            s.runBuild();
-            t.confirm();
-            s.finishWith(BuildPhase.CANCELED);
-            assertFalse(s.db.indexExists("I"));
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            fixture.runBuild();
+            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
+            fixture.build().cancel("test request");
+            fixture.runBuild();
+            writer.confirm();
+            fixture.finishWith(BuildPhase.CANCELED);
+            assertFalse(fixture.db.indexExists("I"));
         }
     }
 
@@ -222,179 +223,183 @@ class BuildLifecycleTest {
         "true, true, true"
     })
     void cancelDuringActivationKeepsIndexNeededByForeignKey(boolean unique, boolean confirmed, boolean keyRejected) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(unique);
-            Writer t = s.writer().insert(3, 3L).prepare();
-            s.runBuild();
-            assertEquals(BuildPhase.ACTIVATING, s.build().status().phase());
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(unique);
+            Writer writer = fixture.writer().insert(3, 3L).prepare();
+            fixture.runBuild();
+            assertEquals(BuildPhase.ACTIVATING, fixture.build().status().phase());
             ForeignKeySpec key = new ForeignKeySpec(
                     "F",
                     List.of(unique ? 0 : 1),
-                    s.db.table().name(),
+                    fixture.db.table().name(),
                     List.of(unique ? "B" : "A"),
                     ReferentialAction.NO_ACTION,
                     ReferentialAction.NO_ACTION,
                     false,
                     false);
-            Call<IndexBuild> adding = s.db.scheduler
+            Call<IndexBuild> adding = fixture.db
+                    .scheduler
                     .actor("ADD FOREIGN KEY")
-                    .call(() -> s.db.database
+                    .call(() -> fixture.db
+                            .database
                             .builds()
-                            .startForeignKey(s.db.table(), key, new TreeMap<>(), Cancellation.never()));
+                            .startForeignKey(fixture.db.table(), key, new TreeMap<>(), Cancellation.never()));
             assertTrue(adding.isBlocked(), () -> String.valueOf(adding.failure()));
-            s.build().cancel("test request");
-            s.runBuild();
-            assertFalse(s.build().isEnded(), "the activation is still pending");
+            fixture.build().cancel("test request");
+            fixture.runBuild();
+            assertFalse(fixture.build().isEnded(), "the activation is still pending");
             if (keyRejected) {
-                List<Long> pending = s.db.journal.pendingCsns();
-                s.db.journal.acknowledge(pending.get(pending.size() - 2));
-                s.db.journal.reject(pending.get(pending.size() - 1));
-                s.db.scheduler.runUntilIdle();
+                List<Long> pending = fixture.db.journal.pendingCsns();
+                fixture.db.journal.acknowledge(pending.get(pending.size() - 2));
+                fixture.db.journal.reject(pending.get(pending.size() - 1));
+                fixture.db.scheduler.runUntilIdle();
             } else if (confirmed) {
-                t.confirm();
+                writer.confirm();
             } else {
-                t.failJournalWrite();
+                writer.failJournalWrite();
             }
-            Actor thread = s.db.scheduler.background("tarn-build-I");
-            for (int i = 0; i < 10 && !s.build().isEnded(); i++) {
-                s.confirmAll();
+            Actor thread = fixture.db.scheduler.background("tarn-build-I");
+            for (int i = 0; i < 10 && !fixture.build().isEnded(); i++) {
+                fixture.confirmAll();
                 thread.unhold();
-                s.db.scheduler.runUntilIdle();
+                fixture.db.scheduler.runUntilIdle();
             }
             boolean stays = confirmed && !keyRejected;
             assertEquals(
                     stays ? BuildPhase.DONE : BuildPhase.CANCELED,
-                    s.build().status().phase());
-            assertEquals(stays, s.db.indexExists("I"));
+                    fixture.build().status().phase());
+            assertEquals(stays, fixture.db.indexExists("I"));
             boolean isAdded = stays || (!confirmed && !unique); // The retried registration creates its own index.
             if (isAdded) {
                 adding.result();
             } else {
                 adding.failure(TarnException.class);
             }
-            s.db.scheduler.holdStarted(name -> false);
-            s.db.scheduler.background("tarn-build").unhold();
+            fixture.db.scheduler.holdStarted(name -> false);
+            fixture.db.scheduler.background("tarn-build").unhold();
             do {
-                s.confirmAll();
-            } while (!s.db.journal.pendingCsns().isEmpty());
+                fixture.confirmAll();
+            } while (!fixture.db.journal.pendingCsns().isEmpty());
         }
     }
 
     @Test
     void retriesRemovalAfterCascadingRollback() {
-        try (BuildFixture s = new BuildFixture(1, 7, 2, 7)) {
-            s.start(true);
-            Writer t = s.writer().insert(3, 3L).prepare();
-            s.runBuild();
-            t.failJournalWrite();
-            s.finishWithDuplicate(7);
+        try (BuildFixture fixture = new BuildFixture(1, 7, 2, 7)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(3, 3L).prepare();
+            fixture.runBuild();
+            writer.failJournalWrite();
+            fixture.finishWithDuplicate(7);
         }
     }
 
     @Test
     void writersMaintainPausedIndex() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-            s.start(true);
-            s.step(PREPARED);
-            s.build().pause();
-            s.runBuild();
-            assertEquals(BuildPhase.PAUSED, s.build().status().phase());
-            s.writer().update(1, 10L).prepare().confirm();
-            s.build().resume();
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+            fixture.start(true);
+            fixture.step(PREPARED);
+            fixture.build().pause();
+            fixture.runBuild();
+            assertEquals(BuildPhase.PAUSED, fixture.build().status().phase());
+            fixture.writer().update(1, 10L).prepare().confirm();
+            fixture.build().resume();
+            fixture.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void dropTableCancelsPausedBuild(boolean pauseAfterDrop) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.step(PREPARED);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.step(PREPARED);
             if (!pauseAfterDrop) {
-                s.build().pause();
-                s.runBuild();
+                fixture.build().pause();
+                fixture.runBuild();
             }
-            Writer ddl = s.writer();
-            ddl.submit(() -> dropTable(s, ddl)).result();
+            Writer ddl = fixture.writer();
+            ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().confirm();
-            assertNull(s.db.database.builds().find(s.build().indexName()), "the dropped index's name must be free");
+            assertNull(
+                    fixture.db.database.builds().find(fixture.build().indexName()),
+                    "the dropped index's name must be free");
             if (pauseAfterDrop) {
-                s.build().pause();
+                fixture.build().pause();
             }
-            s.runBuild();
-            assertEquals(BuildPhase.CANCELED, s.build().status().phase());
+            fixture.runBuild();
+            assertEquals(BuildPhase.CANCELED, fixture.build().status().phase());
         }
     }
 
     @Test
     void pausedBuildStaysPausedWhenADropRollsBack() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.build().pause();
-            s.runBuild();
-            Writer ddl = s.writer();
-            ddl.submit(() -> dropTable(s, ddl)).result();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.build().pause();
+            fixture.runBuild();
+            Writer ddl = fixture.writer();
+            ddl.submit(() -> dropTable(fixture, ddl)).result();
             ddl.prepare().failJournalWrite();
-            assertEquals(BuildPhase.PAUSED, s.build().status().phase());
-            s.build().resume();
-            s.finishSuccessfully();
+            assertEquals(BuildPhase.PAUSED, fixture.build().status().phase());
+            fixture.build().resume();
+            fixture.finishSuccessfully();
         }
     }
 
     @Test
     void pausedBuildCanBeCanceled() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            s.start(true);
-            s.build().pause();
-            s.runBuild();
-            s.build().cancel("test request");
-            s.finishWith(BuildPhase.CANCELED);
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(true);
+            fixture.build().pause();
+            fixture.runBuild();
+            fixture.build().cancel("test request");
+            fixture.finishWith(BuildPhase.CANCELED);
         }
     }
 
     @Test
     void journalFailureFailsBuild() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            s.start(true);
-            Writer t = s.writer().insert(2, 2L).prepare();
-            s.runBuild();
-            s.db.journal.fail(s.db.journal.pendingCsns().get(0));
-            s.db.scheduler.runUntilIdle();
-            t.assertRolledBack();
-            assertEquals(BuildPhase.FAILED, s.build().status().phase());
-            String error = s.build().status().error();
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            fixture.runBuild();
+            fixture.db.journal.fail(fixture.db.journal.pendingCsns().get(0));
+            fixture.db.scheduler.runUntilIdle();
+            writer.assertRolledBack();
+            assertEquals(BuildPhase.FAILED, fixture.build().status().phase());
+            String error = fixture.build().status().error();
             assertTrue(error != null && error.contains("read-only"), error);
         }
     }
 
     @Test
     void cancelingWaitDoesNotCancelBuild() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            s.start(true);
-            IndexBuild build = s.build();
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(true);
+            IndexBuild build = fixture.build();
             Cancellation cancellation = new Cancellation();
-            Call<?> waiting = s.db.scheduler.actor("session").call(() -> build.await(cancellation));
+            Call<?> waiting = fixture.db.scheduler.actor("session").call(() -> build.await(cancellation));
             assertTrue(waiting.isBlocked());
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
-            s.db.scheduler.runUntilIdle();
+            fixture.db.scheduler.runUntilIdle();
             assertEquals(
                     ErrorCode.QUERY_CANCELED,
                     waiting.failure(TarnException.class).code());
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
             build.await(Cancellation.never());
         }
     }
 
     @Test
     void rejectsDuplicateIndexName() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(true);
             TarnException e = assertThrows(
                     TarnException.class,
-                    () -> s.db.database.builds().start(s.db.table(), TestDatabase.indexOnB("I", false)));
+                    () -> fixture.db.database.builds().start(fixture.db.table(), TestDatabase.indexOnB("I", false)));
             assertEquals(ErrorCode.DUPLICATE_TABLE, e.code());
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 }

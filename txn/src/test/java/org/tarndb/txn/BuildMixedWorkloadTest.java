@@ -75,7 +75,7 @@ class BuildMixedWorkloadTest {
         ReferentialAction.RESTRICT
     };
 
-    private static final Set<ErrorCode> EXPECTED = EnumSet.of(
+    private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
@@ -355,10 +355,10 @@ class BuildMixedWorkloadTest {
         }
 
         private static void addColumn(
-                StatementScope statement, TableName name, String column, @Nullable Long fillValue) {
+                StatementScope statement, TableName name, String column, @Nullable Long missingValue) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null && table.columns().size() < 6) {
-                statement.schema().alterTable(table, new TableAlteration.AddColumn(column(column, true), fillValue));
+                statement.schema().alterTable(table, new TableAlteration.AddColumn(column(column, true), missingValue));
             }
         }
 
@@ -534,7 +534,7 @@ class BuildMixedWorkloadTest {
                     @Nullable Build build) {
                 TableName target = id % 2 == 0 ? PARENT : CHILD;
                 switch (choice) {
-                    case 7 -> addColumn(statement, target, column(), x);
+                    case 7 -> addColumn(statement, target, nextColumnName(), x);
                     case 8 -> dropColumn(statement, target);
                     case 9 -> dropIndex(statement, build);
                     case 10 -> dropOrCreateChild(statement);
@@ -549,7 +549,7 @@ class BuildMixedWorkloadTest {
                 }
             }
 
-            private String column() {
+            private String nextColumnName() {
                 return "C_" + actor.name() + "_" + columns.merge("C", 1, Integer::sum);
             }
 
@@ -566,7 +566,7 @@ class BuildMixedWorkloadTest {
                     call = null;
                     if (last.isFailed()) {
                         ErrorCode code = last.failure(TarnException.class).code();
-                        assertTrue(EXPECTED.contains(code), () -> actor.name() + " failed: " + last.failure());
+                        assertTrue(EXPECTED_ERRORS.contains(code), () -> actor.name() + " failed: " + last.failure());
                     }
                 }
             }

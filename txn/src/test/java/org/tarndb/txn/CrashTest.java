@@ -33,7 +33,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
  */
 class CrashTest {
     private static final int CRASH_SEEDS = 2 * Integer.getInteger("tarn.test.budget", 1);
-    private static final BuildOptions BUILDS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
 
     @FunctionalInterface
     private interface Action {
@@ -42,69 +42,70 @@ class CrashTest {
 
     /** The actions, each of which must be atomic in a crash. */
     private static final List<Action> WORKLOAD = List.of(
-            db -> write(db, t -> {
-                db.insert(t, 1, 10L);
-                db.insert(t, 2, 20L);
-                db.insert(t, 3, 30L);
+            db -> write(db, transaction -> {
+                db.insert(transaction, 1, 10L);
+                db.insert(transaction, 2, 20L);
+                db.insert(transaction, 3, 30L);
             }),
-            db -> write(db, t -> db.update(t, 2, 21L)),
+            db -> write(db, transaction -> db.update(transaction, 2, 21L)),
             db -> db.database.checkpoint(),
             db -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)),
-            db -> write(db, t -> {
-                db.delete(t, 1);
-                db.insert(t, 4, 10L);
+            db -> write(db, transaction -> {
+                db.delete(transaction, 1);
+                db.insert(transaction, 4, 10L);
             }),
-            db -> write(db, t -> createTable(t, "U")),
+            db -> write(db, transaction -> createTable(transaction, "U")),
             db -> db.database.builds().start(db.table(), TestDatabase.indexOnB("J", false)),
             db -> db.database.checkpoint(),
-            db -> write(db, t -> {
-                db.update(t, 3, 33L);
-                t.execute(
+            db -> write(db, transaction -> {
+                db.update(transaction, 3, 33L);
+                transaction.execute(
                         "CREATE INDEX",
                         Cancellation.never(),
-                        s -> s.schema().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
-                db.insert(t, 5, 50L);
+                        statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("K", true)));
+                db.insert(transaction, 5, 50L);
             }),
             db -> write(
                     db,
-                    t -> t.execute("DROP", Cancellation.never(), s -> {
+                    transaction -> transaction.execute("DROP", Cancellation.never(), statement -> {
                         TableDef table = db.database.confirmed().catalog().table(new TableName("public", "U"));
                         if (table != null) {
-                            s.schema().dropTable(table);
+                            statement.schema().dropTable(table);
                         }
                         return 0;
                     })),
             db -> db.database.checkpoint(),
-            db -> write(db, t -> {
-                db.insert(t, 7, 70L);
-                createTable(t, "V");
-                t.execute("DDL", Cancellation.never(), s -> {
-                    s.schema().createSchema("S");
-                    s.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
-                    if (s.view().catalog().index(new TableName("public", "K")) != null) {
-                        s.schema().dropIndex(new TableName("public", "K"));
+            db -> write(db, transaction -> {
+                db.insert(transaction, 7, 70L);
+                createTable(transaction, "V");
+                transaction.execute("DDL", Cancellation.never(), statement -> {
+                    statement.schema().createSchema("S");
+                    statement.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
+                    if (statement.view().catalog().index(new TableName("public", "K")) != null) {
+                        statement.schema().dropIndex(new TableName("public", "K"));
                     }
                     return 0;
                 });
             }),
-            db -> write(db, t -> db.insert(t, 6, 60L)),
+            db -> write(db, transaction -> db.insert(transaction, 6, 60L)),
             db -> db.database.close());
 
     private static void write(TestDatabase db, Consumer<Transaction> changes) {
-        Transaction t = db.begin();
+        Transaction transaction = db.begin();
         try {
-            changes.accept(t);
-            t.commit();
+            changes.accept(transaction);
+            transaction.commit();
         } finally {
-            t.rollback();
+            transaction.rollback();
         }
     }
 
-    private static void createTable(Transaction t, String name) {
-        t.execute(
+    private static void createTable(Transaction transaction, String name) {
+        transaction.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
-                s -> s.schema()
+                statement -> statement
+                        .schema()
                         .createTable(new TableSpec(
                                 new TableName("public", name),
                                 List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
@@ -128,14 +129,14 @@ class CrashTest {
     }
 
     private static TestDatabase open(SimulatedFileSystem files) {
-        return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BUILDS, name -> false);
+        return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BUILD_OPTIONS, name -> false);
     }
 
     /** Runs an action and returns its exception, or null if it succeeded. */
     private static @Nullable Throwable perform(TestDatabase db, Action action) {
         Call<?> call = db.scheduler.actor("action").submit(() -> action.run(db));
         db.scheduler.runUntilIdle();
-        assertTrue(call.isDone(), "no action hangs");
+        assertTrue(call.isDone(), "the action must not hang");
         return call.failure();
     }
 
@@ -160,7 +161,7 @@ class CrashTest {
         }
         long changes = files.changes();
         reference.close();
-        assertTrue(changes > 60, "changes of files: " + changes);
+        assertTrue(changes > 60, "file modifications: " + changes);
         for (long cut = 0; cut < changes; cut++) {
             for (long crashSeed = 0; crashSeed < CRASH_SEEDS; crashSeed++) {
                 run(empty.kill(), cut, crashSeed, states);
@@ -201,15 +202,15 @@ class CrashTest {
         State after = states.get(Math.min(done + 1, states.size() - 1));
         assertTrue(
                 state.equals(before) || (nextMayBeCommitted && state.equals(after)),
-                () -> "found " + state + ", reported " + before + ", in flight " + after);
+                () -> "found " + state + ", acknowledged " + before + ", in flight " + after);
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         for (TableDef table : db.database.confirmedVersion().catalog().tables()) {
             assertTrue(table.indexes().stream().allMatch(index -> index.isPublic()), "builds have ended");
         }
         db.load(100, 1_000);
-        assertNull(perform(db, d -> d.database.checkpoint()));
-        assertNull(perform(db, d -> d.database.close()));
+        assertNull(perform(db, opened -> opened.database.checkpoint()));
+        assertNull(perform(db, opened -> opened.database.close()));
         db.close();
         TestDatabase reopened = open(crashImage);
         assertEquals(state.rows().size() + 1, reopened.rows().size());

@@ -30,14 +30,14 @@ class DirectoryCheckTest {
      */
     private static SimulatedFileSystem closedDatabase() {
         SimulatedFileSystem files = new SimulatedFileSystem();
-        for (int opening = 0; opening < 3; opening++) {
+        for (int round = 0; round < 3; round++) {
             TestDatabase db =
-                    TestDatabase.onFiles(opening, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, n -> false);
-            if (opening == 0) {
+                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+            if (round == 0) {
                 db.load(1, 10, 2, 20);
                 db.startBuild("I", true);
                 db.scheduler.runUntilIdle();
-            } else if (opening == 1) {
+            } else if (round == 1) {
                 run(db, db.database::checkpoint);
                 db.load(3, 30);
             } else {
@@ -62,7 +62,8 @@ class DirectoryCheckTest {
     }
 
     private static Map<Long, Object> rows(SimulatedFileSystem files) {
-        TestDatabase db = TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, n -> false);
+        TestDatabase db =
+                TestDatabase.onFiles(9, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
         Map<Long, Object> rows = db.rows();
         db.close();
         return rows;
@@ -160,11 +161,11 @@ class DirectoryCheckTest {
     void cleanShutdownSurvivesJournalTruncation() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         Map<Long, Object> expected = new TreeMap<>();
-        for (long opening = 0; opening < 8; opening++) {
+        for (long round = 0; round < 8; round++) {
             TestDatabase db =
-                    TestDatabase.onFiles(opening, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, n -> false);
-            db.load(opening, 10 * opening);
-            expected.put(opening, 10 * opening);
+                    TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+            db.load(round, 10 * round);
+            expected.put(round, 10 * round);
             run(db, db.database::close);
             db.close();
             List<Path> journal = files.list(TestDatabase.DIRECTORY.resolve("journal"));
@@ -173,10 +174,10 @@ class DirectoryCheckTest {
             for (int length = 88; length < good.length; length += 7) {
                 SimulatedFileSystem damaged = files.kill();
                 damaged.setContents(last, Arrays.copyOf(good, length));
-                assertEquals(expected, rows(damaged), "opening " + opening + ", cut to " + length);
+                assertEquals(expected, rows(damaged), "round " + round + ", cut to " + length);
             }
             files.delete(last);
-            assertFalse(check(files).isSound(), "opening " + opening + ", deleted the last segment of " + journal);
+            assertFalse(check(files).isSound(), "round " + round + ", deleted the last segment of " + journal);
             files.setContents(last, good);
         }
     }

@@ -22,88 +22,88 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 class DuplicateRulesTest {
     @Test
     void d1RejectsKeyOfIndexedRow() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-            s.start(true);
-            s.runSteps(1);
-            Writer w = s.writer();
-            w.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> s.db.insert(w.transaction, 9, 1L));
-            w.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> s.db.update(w.transaction, 3, 1L));
-            w.insert(9, 9L).prepare().confirm();
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer writer = fixture.writer();
+            writer.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> fixture.db.insert(writer.transaction, 9, 1L));
+            writer.assertFails(ErrorCode.UNIQUE_VIOLATION, () -> fixture.db.update(writer.transaction, 3, 1L));
+            writer.insert(9, 9L).prepare().confirm();
+            fixture.finishSuccessfully();
         }
     }
 
     @Test
     void d1RejectsWriteFromBeforeRegistrationAtPrepare() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer w = s.writer().insert(9, 1L);
-            s.start(true);
-            s.runSteps(1);
-            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer writer = fixture.writer().insert(9, 1L);
+            fixture.start(true);
+            fixture.runSteps(1);
+            writer.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2);
         }
     }
 
     @Test
     void d2ConfirmedDuplicateFailsBuild() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.writer().insert(9, 2L).prepare().confirm();
-            s.finishWithDuplicate(2);
-            s.assertRows(1, 1, 2, 2, 9, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.writer().insert(9, 2L).prepare().confirm();
+            fixture.finishWithDuplicate(2);
+            fixture.assertRows(1, 1, 2, 2, 9, 2);
         }
     }
 
     @Test
     void d2DuplicateDeletedInTimeIsIgnored() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.writer().insert(9, 2L).prepare().confirm();
-            s.runSteps(2);
-            s.writer().delete(9).prepare().confirm();
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.writer().insert(9, 2L).prepare().confirm();
+            fixture.runSteps(2);
+            fixture.writer().delete(9).prepare().confirm();
+            fixture.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d2BuildWaitsForPreparedDuplicate(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            Writer w = s.writer().insert(0, 2L).prepare();
-            s.runSteps(2);
-            s.step(WAIT);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(0, 2L).prepare();
+            fixture.runSteps(2);
+            fixture.step(WAIT);
             if (confirmed) {
-                w.confirm();
-                s.step(DUPLICATE);
-                s.finishWithDuplicate(2);
+                writer.confirm();
+                fixture.step(DUPLICATE);
+                fixture.finishWithDuplicate(2);
             } else {
-                w.failJournalWrite();
-                s.finishSuccessfully();
+                writer.failJournalWrite();
+                fixture.finishSuccessfully();
             }
         }
     }
 
     @Test
     void d2RejectsInProgressDuplicateAtPrepare() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            Writer w = s.writer().insert(9, 2L);
-            s.runSteps(2);
-            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(9, 2L);
+            fixture.runSteps(2);
+            writer.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+            fixture.finishSuccessfully();
         }
     }
 
     /** An in-progress transaction blocks neither the steps nor the activation. */
     @Test
     void d2RejectsInProgressDuplicateAfterActivation() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            Writer w = s.writer().insert(9, 2L);
-            s.finishSuccessfully();
-            w.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(9, 2L);
+            fixture.finishSuccessfully();
+            writer.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
         }
     }
 
@@ -111,29 +111,29 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d3WaitsForTransactionInsertingKey(boolean committed) {
         for (int steps = 0; steps <= 2; steps++) {
-            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-                s.start(true);
-                s.runSteps(steps);
-                Writer holder = s.writer().insert(8, 8L);
-                Writer w = s.writer();
-                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 9, 8L));
+            try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+                fixture.start(true);
+                fixture.runSteps(steps);
+                Writer holder = fixture.writer().insert(8, 8L);
+                Writer writer = fixture.writer();
+                Call<?> call = writer.submit(() -> fixture.db.insert(writer.transaction, 9, 8L));
                 assertTrue(call.isBlocked());
                 if (committed) {
                     holder.prepare();
-                    s.db.scheduler.runUntilIdle();
+                    fixture.db.scheduler.runUntilIdle();
                     assertTrue(call.isBlocked(), "must wait while the holder is prepared");
                     holder.confirm();
                     assertEquals(
                             ErrorCode.UNIQUE_VIOLATION,
                             call.failure(TarnException.class).code());
-                    w.rollback();
+                    writer.rollback();
                 } else {
                     holder.rollback();
-                    s.db.scheduler.runUntilIdle();
+                    fixture.db.scheduler.runUntilIdle();
                     call.result();
-                    w.prepare().confirm();
+                    writer.prepare().confirm();
                 }
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             }
         }
     }
@@ -142,32 +142,32 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d3WaitsForTransactionFreeingKey(boolean committed) {
         for (int steps = 1; steps <= 3; steps++) {
-            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-                s.start(true);
+            try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+                fixture.start(true);
                 if (steps <= 2) {
-                    s.runSteps(steps);
+                    fixture.runSteps(steps);
                 } else {
-                    s.finishSuccessfully();
+                    fixture.finishSuccessfully();
                 }
-                Writer owner = s.writer().update(1, 10L);
-                Writer w = s.writer();
-                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 9, 1L));
+                Writer owner = fixture.writer().update(1, 10L);
+                Writer writer = fixture.writer();
+                Call<?> call = writer.submit(() -> fixture.db.insert(writer.transaction, 9, 1L));
                 assertTrue(call.isBlocked());
                 if (committed) {
                     owner.prepare();
-                    s.db.scheduler.runUntilIdle();
+                    fixture.db.scheduler.runUntilIdle();
                     call.result();
-                    w.prepare();
-                    s.confirmAll();
+                    writer.prepare();
+                    fixture.confirmAll();
                 } else {
                     owner.rollback();
-                    s.db.scheduler.runUntilIdle();
+                    fixture.db.scheduler.runUntilIdle();
                     assertEquals(
                             ErrorCode.UNIQUE_VIOLATION,
                             call.failure(TarnException.class).code());
-                    w.rollback();
+                    writer.rollback();
                 }
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             }
         }
     }
@@ -176,28 +176,28 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d4WaitsForPreparedRowWithKey(boolean confirmed) {
         for (int steps = 0; steps <= 3; steps++) {
-            try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
-                s.start(true);
-                Writer holder = s.writer().update(3, 8L).prepare();
+            try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3)) {
+                fixture.start(true);
+                Writer holder = fixture.writer().update(3, 8L).prepare();
                 for (int i = 0; i < steps && i < 2; i++) {
-                    s.step(PREPARED);
+                    fixture.step(PREPARED);
                 }
-                Writer w = s.writer();
-                Call<?> call = w.submit(() -> s.db.insert(w.transaction, 2, 8L));
+                Writer writer = fixture.writer();
+                Call<?> call = writer.submit(() -> fixture.db.insert(writer.transaction, 2, 8L));
                 assertTrue(call.isBlocked());
                 if (confirmed) {
                     holder.confirm();
                     assertEquals(
                             ErrorCode.UNIQUE_VIOLATION,
                             call.failure(TarnException.class).code());
-                    w.rollback();
-                    s.finishSuccessfully();
+                    writer.rollback();
+                    fixture.finishSuccessfully();
                 } else {
                     holder.failJournalWrite();
                     call.result();
                     // The writer has read the row that was rolled back.
-                    w.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
-                    s.finishSuccessfully();
+                    writer.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
+                    fixture.finishSuccessfully();
                 }
             }
         }
@@ -205,24 +205,24 @@ class DuplicateRulesTest {
 
     @Test
     void d4AcceptsKeyFreedByLaterPreparedUpdate() {
-        try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
-            s.start(true);
-            s.writer().update(3, 8L).prepare();
-            s.writer().update(3, 9L).prepare();
-            s.writer().insert(2, 8L).prepare().confirm();
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 8, 3, 9);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3)) {
+            fixture.start(true);
+            fixture.writer().update(3, 8L).prepare();
+            fixture.writer().update(3, 9L).prepare();
+            fixture.writer().insert(2, 8L).prepare().confirm();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 8, 3, 9);
         }
     }
 
     @Test
     void d4AcceptsKeyFreedByOwnUpdateOfPreparedRow() {
-        try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
-            s.start(true);
-            s.writer().update(3, 8L).prepare();
-            s.writer().update(3, 9L).insert(2, 8L).prepare().confirm();
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 8, 3, 9);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3)) {
+            fixture.start(true);
+            fixture.writer().update(3, 8L).prepare();
+            fixture.writer().update(3, 9L).insert(2, 8L).prepare().confirm();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 8, 3, 9);
         }
     }
 
@@ -230,21 +230,21 @@ class DuplicateRulesTest {
     @ValueSource(booleans = {false, true})
     void d5WriterSharesOutcomeOfTransactionThatFreedKey(boolean confirmed) {
         for (int steps = 0; steps <= 2; steps++) {
-            try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-                s.start(true);
-                s.runSteps(steps);
-                Writer t = s.writer().update(2, 20L).prepare();
-                Writer w = s.writer().insert(0, 2L).prepare();
+            try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+                fixture.start(true);
+                fixture.runSteps(steps);
+                Writer earlier = fixture.writer().update(2, 20L).prepare();
+                Writer writer = fixture.writer().insert(0, 2L).prepare();
                 if (confirmed) {
-                    t.confirm();
-                    w.confirm();
-                    s.finishSuccessfully();
-                    s.assertRows(0, 2, 1, 1, 2, 20);
+                    earlier.confirm();
+                    writer.confirm();
+                    fixture.finishSuccessfully();
+                    fixture.assertRows(0, 2, 1, 1, 2, 20);
                 } else {
-                    t.failJournalWrite();
-                    w.assertRolledBack();
-                    s.finishSuccessfully();
-                    s.assertRows(1, 1, 2, 2);
+                    earlier.failJournalWrite();
+                    writer.assertRolledBack();
+                    fixture.finishSuccessfully();
+                    fixture.assertRows(1, 1, 2, 2);
                 }
             }
         }
@@ -253,16 +253,16 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d6BuildDependsOnPreparedRepair(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 7, 2, 7, 3, 3)) {
-            s.start(true);
-            Writer t = s.writer().update(1, 1L).prepare();
-            s.runSteps(3);
+        try (BuildFixture fixture = new BuildFixture(1, 7, 2, 7, 3, 3)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().update(1, 1L).prepare();
+            fixture.runSteps(3);
             if (confirmed) {
-                t.confirm();
-                s.finishSuccessfully();
+                writer.confirm();
+                fixture.finishSuccessfully();
             } else {
-                t.failJournalWrite();
-                s.finishWithDuplicate(7);
+                writer.failJournalWrite();
+                fixture.finishWithDuplicate(7);
             }
         }
     }
@@ -270,15 +270,15 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void d7ExistingDuplicateFailsBuildUnlessRepaired(boolean changedInTime) {
-        try (BuildFixture s = new BuildFixture(1, 7, 2, 2, 3, 7)) {
-            s.start(true);
-            s.runSteps(2);
+        try (BuildFixture fixture = new BuildFixture(1, 7, 2, 2, 3, 7)) {
+            fixture.start(true);
+            fixture.runSteps(2);
             if (changedInTime) {
-                s.writer().update(3, 8L).prepare().confirm();
-                s.finishSuccessfully();
+                fixture.writer().update(3, 8L).prepare().confirm();
+                fixture.finishSuccessfully();
             } else {
-                s.step(DUPLICATE);
-                s.finishWithDuplicate(7);
+                fixture.step(DUPLICATE);
+                fixture.finishWithDuplicate(7);
             }
         }
     }
@@ -287,18 +287,22 @@ class DuplicateRulesTest {
     @ValueSource(ints = {0, 1, 2, 3})
     void d9AllowsMovingKeyBetweenRows(int steps) {
         for (boolean confirmed : new boolean[] {true, false}) {
-            try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-                s.start(true);
-                s.runSteps(steps);
-                Writer t = s.writer().update(2, 20L).update(1, 2L).update(3, 1L).prepare();
+            try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+                fixture.start(true);
+                fixture.runSteps(steps);
+                Writer writer = fixture.writer()
+                        .update(2, 20L)
+                        .update(1, 2L)
+                        .update(3, 1L)
+                        .prepare();
                 if (confirmed) {
-                    t.confirm();
-                    s.finishSuccessfully();
-                    s.assertRows(1, 2, 2, 20, 3, 1);
+                    writer.confirm();
+                    fixture.finishSuccessfully();
+                    fixture.assertRows(1, 2, 2, 20, 3, 1);
                 } else {
-                    t.failJournalWrite();
-                    s.finishSuccessfully();
-                    s.assertRows(1, 1, 2, 2, 3, 3);
+                    writer.failJournalWrite();
+                    fixture.finishSuccessfully();
+                    fixture.assertRows(1, 1, 2, 2, 3, 3);
                 }
             }
         }
@@ -307,38 +311,43 @@ class DuplicateRulesTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void d10AllowsRewritingRowWithSameKey(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(steps);
-            s.writer().update(1, 1L).prepare();
-            s.writer().delete(2).insert(2, 2L).prepare();
-            s.writer().update(2, 2L).prepare();
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(steps);
+            fixture.writer().update(1, 1L).prepare();
+            fixture.writer().delete(2).insert(2, 2L).prepare();
+            fixture.writer().update(2, 2L).prepare();
+            fixture.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void d11NullIsNeverADuplicate(int steps) {
-        try (BuildFixture s = new BuildFixture()) {
-            Writer load = s.writer();
+        try (BuildFixture fixture = new BuildFixture()) {
+            Writer load = fixture.writer();
             load.insert(1, null).insert(2, 2L).insert(3, null).prepare().confirm();
-            s.start(true);
-            s.runSteps(steps);
-            s.writer().insert(0, null).update(2, null).prepare();
-            Writer t = s.writer().insert(9, null).prepare();
-            t.confirm();
-            s.finishSuccessfully();
+            fixture.start(true);
+            fixture.runSteps(steps);
+            fixture.writer().insert(0, null).update(2, null).prepare();
+            Writer writer = fixture.writer().insert(9, null).prepare();
+            writer.confirm();
+            fixture.finishSuccessfully();
         }
     }
 
     @Test
     void d11AllowsSeveralNullsInOneStep() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT)) {
-            s.writer().insert(1, null).insert(2, 2L).insert(3, null).prepare().confirm();
-            s.start(true);
-            s.step(PREPARED);
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT)) {
+            fixture.writer()
+                    .insert(1, null)
+                    .insert(2, 2L)
+                    .insert(3, null)
+                    .prepare()
+                    .confirm();
+            fixture.start(true);
+            fixture.step(PREPARED);
+            fixture.finishSuccessfully();
         }
     }
 }

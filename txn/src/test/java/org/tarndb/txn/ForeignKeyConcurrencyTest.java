@@ -305,16 +305,17 @@ class ForeignKeyConcurrencyTest {
         try (ForeignKeyFixture tables = new ForeignKeyFixture(ForeignKeyFixture.KeyOptions.noAction(false))) {
             tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer dropping = tables.writer(IsolationLevel.READ_COMMITTED);
-            dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), s -> {
-                s.schema().dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
+            dropping.execute(() -> dropping.transaction.execute("DROP", Cancellation.never(), statement -> {
+                statement.schema().dropConstraint(tables.table(ForeignKeyFixture.CHILD), "FK", false);
                 return 0;
             }));
             dropping.commitAndConfirm();
             ForeignKeyFixture.Writer removal = tables.writer(IsolationLevel.READ_COMMITTED);
             ForeignKeyFixture.Writer adding = tables.writer(IsolationLevel.READ_COMMITTED);
             removal.execute(() -> tables.deleteParent(removal.transaction, 1));
-            Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), s -> {
-                s.schema()
+            Call<?> add = adding.submit(() -> adding.transaction.execute("ADD", Cancellation.never(), statement -> {
+                statement
+                        .schema()
                         .addForeignKey(
                                 tables.table(ForeignKeyFixture.CHILD),
                                 new ForeignKeySpec(

@@ -158,16 +158,16 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(
                 transaction,
                 "INSERT PARENT " + id,
-                s -> s.rows().insert(table, table.layout().encode(parentRow(id, 0))));
+                statement -> statement.rows().insert(table, table.layout().encode(parentRow(id, 0))));
     }
 
     void deleteParent(Transaction transaction, long id) {
         TableDef table = table(PARENT);
         byte[] rowKey = table.keyCodec().encode(id);
-        run(transaction, "DELETE PARENT " + id, s -> {
-            byte[] row = s.view().table(table).get(rowKey);
+        run(transaction, "DELETE PARENT " + id, statement -> {
+            byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                s.rows().delete(table, rowKey, row);
+                statement.rows().delete(table, rowKey, row);
             }
         });
     }
@@ -185,10 +185,10 @@ final class ForeignKeyFixture implements AutoCloseable {
     private void changeParent(Transaction transaction, long from, long to, long x) {
         TableDef table = table(PARENT);
         byte[] rowKey = table.keyCodec().encode(from);
-        run(transaction, "UPDATE PARENT " + from, s -> {
-            byte[] row = s.view().table(table).get(rowKey);
+        run(transaction, "UPDATE PARENT " + from, statement -> {
+            byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                s.rows().update(table, rowKey, row, table.layout().encode(parentRow(to, x)));
+                statement.rows().update(table, rowKey, row, table.layout().encode(parentRow(to, x)));
             }
         });
     }
@@ -198,16 +198,18 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(
                 transaction,
                 "INSERT CHILD " + id,
-                s -> s.rows().insert(table, table.layout().encode(new Object[] {id, reference(parent)})));
+                statement ->
+                        statement.rows().insert(table, table.layout().encode(new Object[] {id, reference(parent)})));
     }
 
     void reparentChild(Transaction transaction, long id, @Nullable Long parent) {
         TableDef table = table(CHILD);
         byte[] rowKey = table.keyCodec().encode(id);
-        run(transaction, "UPDATE CHILD " + id, s -> {
-            byte[] row = s.view().table(table).get(rowKey);
+        run(transaction, "UPDATE CHILD " + id, statement -> {
+            byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                s.rows().update(table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)}));
+                statement.rows().update(table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)
+                }));
             }
         });
     }
@@ -216,11 +218,11 @@ final class ForeignKeyFixture implements AutoCloseable {
     void renumberChild(Transaction transaction, long from, long to) {
         TableDef table = table(CHILD);
         byte[] rowKey = table.keyCodec().encode(from);
-        run(transaction, "UPDATE CHILD " + from, s -> {
-            byte[] row = s.view().table(table).get(rowKey);
+        run(transaction, "UPDATE CHILD " + from, statement -> {
+            byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
                 Object[] values = table.layout().decode(row);
-                s.rows().update(table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
+                statement.rows().update(table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
             }
         });
     }
@@ -228,10 +230,10 @@ final class ForeignKeyFixture implements AutoCloseable {
     void deleteChild(Transaction transaction, long id) {
         TableDef table = table(CHILD);
         byte[] rowKey = table.keyCodec().encode(id);
-        run(transaction, "DELETE CHILD " + id, s -> {
-            byte[] row = s.view().table(table).get(rowKey);
+        run(transaction, "DELETE CHILD " + id, statement -> {
+            byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                s.rows().delete(table, rowKey, row);
+                statement.rows().delete(table, rowKey, row);
             }
         });
     }
@@ -287,7 +289,7 @@ final class ForeignKeyFixture implements AutoCloseable {
             Call<?> call = actor.call(transaction::commit);
             commit = call;
             settle();
-            assertTrue(call.isBlocked(), "the commit is in the limbo: " + call.failure());
+            assertTrue(call.isBlocked(), "the commit must be in the limbo: " + call.failure());
             List<Long> pending = db.journal.pendingCsns();
             csn = pending.get(pending.size() - 1);
         }

@@ -27,7 +27,7 @@ class ForeignKeyModelTest {
     private static final int IDS = 4;
 
     /** The errors that this workload can legitimately cause. */
-    private static final Set<ErrorCode> EXPECTED = EnumSet.of(
+    private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
@@ -154,7 +154,7 @@ class ForeignKeyModelTest {
                 call = null;
                 if (done.isFailed()) {
                     ErrorCode code = done.failure(TarnException.class).code();
-                    assertTrue(EXPECTED.contains(code), context + ": " + done.failure());
+                    assertTrue(EXPECTED_ERRORS.contains(code), context + ": " + done.failure());
                 } else {
                     committed += isCommit ? 1 : 0;
                 }

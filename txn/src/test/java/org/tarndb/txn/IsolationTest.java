@@ -141,8 +141,8 @@ class IsolationTest {
         for (int i = 0; i < 6; i++) {
             calls.add(hot.scheduler.actor("T" + i).submit(() -> {
                 for (int n = 0; n < 5; n++) {
-                    Transaction t = hot.begin();
-                    t.execute("UPDATE T SET B = B + 1", Cancellation.never(), statement -> {
+                    Transaction transaction = hot.begin();
+                    transaction.execute("UPDATE T SET B = B + 1", Cancellation.never(), statement -> {
                         byte[] old = statement.view().table(hot.table()).get(hot.key(1));
                         assertNotNull(old);
                         long b = hot.table().layout().getLong(old, 1);
@@ -150,7 +150,7 @@ class IsolationTest {
                         return statement.rows().update(hot.table(), hot.key(1), old, hot.row(1, b + 1));
                     });
                     hot.scheduler.yieldTurn();
-                    t.commit();
+                    transaction.commit();
                 }
             }));
         }
@@ -251,13 +251,13 @@ class IsolationTest {
     /** Releasing locks earlier would let another transaction change a row between its validation and the prepare. */
     @Test
     void releasesLocksRightAfterPrepare() {
-        Transaction t = db.begin();
-        db.insert(t, 1, 10L);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 1, 10L);
         long held = db.database.locks().heldCount();
         assertEquals(2, held, "the table and the row");
         List<Long> heldAtAppend = new ArrayList<>();
         db.journal.onAppend(csn -> heldAtAppend.add(db.database.locks().heldCount()));
-        prepare(t);
+        prepare(transaction);
         assertEquals(List.of(held), heldAtAppend);
         assertEquals(0, db.database.locks().heldCount());
     }
@@ -518,12 +518,12 @@ class IsolationTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void interruptedCommitStillWaitsForOutcome(boolean confirmed) {
-        Transaction t = db.begin();
-        db.insert(t, 1, 10L);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 1, 10L);
         Actor actor = db.scheduler.actor("T");
         Call<Boolean> call = actor.call(() -> {
             try {
-                t.commit();
+                transaction.commit();
             } catch (TarnException e) {
                 assertEquals(ErrorCode.COMMIT_ROLLED_BACK, e.code());
                 assertFalse(confirmed);
@@ -544,7 +544,7 @@ class IsolationTest {
     }
 
     @Test
-    void failedJournalMakesTheDatabaseReadOnlyWithAReason() {
+    void journalFailureMakesDatabaseReadOnly() {
         db.load(1, 10);
         Transaction pending = db.begin();
         db.insert(pending, 2, 20L);
@@ -561,9 +561,9 @@ class IsolationTest {
 
     @Test
     void unknownOutcomeIsNeverReportedAsRollback() {
-        Transaction t = db.begin();
-        db.insert(t, 1, 10L);
-        Call<?> commit = prepare(t);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 1, 10L);
+        Call<?> commit = prepare(transaction);
         db.journal.fail(
                 db.journal.pendingCsns().get(0), new TarnException(ErrorCode.OUTCOME_UNKNOWN, "leadership lost"));
         db.scheduler.runUntilIdle();

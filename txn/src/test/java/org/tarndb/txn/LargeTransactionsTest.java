@@ -49,8 +49,8 @@ class LargeTransactionsTest {
     private volatile @Nullable Throwable failure;
 
     private TableDef createTable() {
-        Transaction t = db.begin(IsolationLevel.READ_COMMITTED, false);
-        TableDef created = t.execute(
+        Transaction transaction = db.begin(IsolationLevel.READ_COMMITTED, false);
+        TableDef created = transaction.execute(
                 "CREATE TABLE",
                 Cancellation.never(),
                 statement -> statement
@@ -63,13 +63,13 @@ class LargeTransactionsTest {
                                 List.of(0),
                                 "T_PKEY",
                                 List.of())));
-        t.execute("INSERT", Cancellation.never(), statement -> {
+        transaction.execute("INSERT", Cancellation.never(), statement -> {
             for (long a = 0; a < ROWS; a++) {
                 statement.rows().insert(created, row(created, a, 0));
             }
             return 0;
         });
-        t.commit();
+        transaction.commit();
         return created;
     }
 
@@ -79,8 +79,8 @@ class LargeTransactionsTest {
 
     /** Increments every {@code stride}-th row, in ascending order to avoid deadlocks. */
     private void increment(int from, int stride) {
-        Transaction t = db.begin(IsolationLevel.READ_COMMITTED, false);
-        t.execute("UPDATE", Cancellation.never(), statement -> {
+        Transaction transaction = db.begin(IsolationLevel.READ_COMMITTED, false);
+        transaction.execute("UPDATE", Cancellation.never(), statement -> {
             for (long a = from; a < ROWS; a += stride) {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
@@ -91,7 +91,7 @@ class LargeTransactionsTest {
             }
             return 0;
         });
-        t.commit();
+        transaction.commit();
         for (int a = from; a < ROWS; a += stride) {
             expected.incrementAndGet(a);
         }

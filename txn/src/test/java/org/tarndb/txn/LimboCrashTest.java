@@ -97,7 +97,7 @@ class LimboCrashTest {
         void perform(Runnable action) {
             Call<?> call = db.scheduler.actor("action").submit(action::run);
             db.scheduler.runUntilIdle();
-            assertTrue(call.isDone(), "no action hangs");
+            assertTrue(call.isDone(), "the action must not hang");
             call.failure(); // Failure is allowed, because the power may be off.
         }
 

@@ -167,7 +167,7 @@ final class LimboModelRun {
     }
 
     private boolean isDecision(long csn) {
-        return CommitRecord.decode(db.journal.pendingRecord(csn), "test request") instanceof JournalEntry.Confirm;
+        return CommitRecord.decode(db.journal.pendingRecord(csn), "pending record") instanceof JournalEntry.Confirm;
     }
 
     private void advanceClock() {

@@ -98,18 +98,18 @@ class LimboTest {
                 commit.failure(TarnException.class).code());
     }
 
-    private List<WaitReason> awaited() {
+    private List<WaitReason> waitReasons() {
         return db.database.limbo().stream().map(LimboEntry::waitReason).toList();
     }
 
     @Test
     void synchronousCommitWaitsForJournalQuorumAndDecision() {
         Call<?> commit = insert(true, 1, 1);
-        assertEquals(List.of(WaitReason.JOURNAL), awaited());
+        assertEquals(List.of(WaitReason.JOURNAL), waitReasons());
         flushJournal();
-        assertEquals(List.of(WaitReason.QUORUM), awaited());
+        assertEquals(List.of(WaitReason.QUORUM), waitReasons());
         acknowledge();
-        assertEquals(List.of(WaitReason.DECISION), awaited());
+        assertEquals(List.of(WaitReason.DECISION), waitReasons());
         assertTrue(commit.isBlocked());
         flushJournal();
         commit.result();
@@ -133,7 +133,7 @@ class LimboTest {
         flushJournal();
         first.result();
         assertTrue(third.isBlocked());
-        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), awaited());
+        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), waitReasons());
         acknowledge();
         flushJournal();
         second.result();
@@ -298,9 +298,9 @@ class LimboTest {
         Boolean[] choices = {null, false, true};
         long key = 0;
         for (Boolean byDatabase : choices) {
-            set(scope -> scope.schema().setProperty(DatabaseProperty.SYNCHRONOUS, text(byDatabase)));
+            changeSetting(scope -> scope.schema().setProperty(DatabaseProperty.SYNCHRONOUS, text(byDatabase)));
             for (Boolean byTable : choices) {
-                set(scope -> scope.schema().setTableOptions(db.table(), singleton(byTable)));
+                changeSetting(scope -> scope.schema().setTableOptions(db.table(), tableOptions(byTable)));
                 for (Boolean byTransaction : choices) {
                     boolean expected = byTransaction != null
                             ? byTransaction
@@ -323,11 +323,11 @@ class LimboTest {
         return value == null ? null : value.toString();
     }
 
-    private static Map<TableOption, @Nullable String> singleton(@Nullable Boolean value) {
+    private static Map<TableOption, @Nullable String> tableOptions(@Nullable Boolean value) {
         return Collections.singletonMap(TableOption.SYNCHRONOUS, text(value));
     }
 
-    private void set(Consumer<StatementScope> change) {
+    private void changeSetting(Consumer<StatementScope> change) {
         Transaction transaction = begin(false);
         call(() -> transaction.execute("SET", Cancellation.never(), scope -> {
                     change.accept(scope);
@@ -371,7 +371,7 @@ class LimboTest {
         Call<IndexBuild> build = register(true);
         flushJournal();
         assertTrue(build.isBlocked(), "the registration waits for the earlier commit");
-        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), awaited());
+        assertEquals(List.of(WaitReason.QUORUM, WaitReason.EARLIER_COMMIT), waitReasons());
         acknowledge();
         flushJournal();
         commit.result();

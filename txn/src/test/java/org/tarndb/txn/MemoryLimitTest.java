@@ -111,7 +111,7 @@ class MemoryLimitTest {
     }
 
     @Test
-    void bigTransactionFailsAndTheSmallOneCommits() {
+    void smallTransactionsCommitWhenLargeOneHitsLimit() {
         Transaction big = begin();
         Transaction small = begin();
         insert(small, 0, 1);

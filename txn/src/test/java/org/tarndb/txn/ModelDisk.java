@@ -19,7 +19,7 @@ final class ModelDisk {
     private final ModelVersions model;
     private @Nullable Call<?> checkpoint;
     private long checkpointCsn;
-    private boolean faulty;
+    private boolean faultInjected;
 
     ModelDisk(TestDatabase db, SimulatedFileSystem files, ModelVersions model) {
         this.db = db;
@@ -51,13 +51,13 @@ final class ModelDisk {
             checkpoint = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
             return "checkpoint";
         } else if (choice < 3) {
-            faulty = true;
+            faultInjected = true;
             Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
             files.fail(operation, "**/checkpoint{,/**}", random.nextInt(3), 1, Fault.DISK_FULL);
             return "an upcoming checkpoint " + operation + " will fail";
         } else if (choice < 5) {
             checkpointer().proceed();
-            return "checkpoint is written";
+            return "checkpoint thread runs";
         }
         for (int turns = 1 + random.nextInt(6); turns > 0; turns--) {
             checkpointer().proceedOnce();
@@ -73,7 +73,7 @@ final class ModelDisk {
         }
         checkpoint = null;
         if (request.failure() instanceof TarnException e) {
-            boolean allowed = faulty || e.code() == ErrorCode.DATABASE_CLOSED;
+            boolean allowed = faultInjected || e.code() == ErrorCode.DATABASE_CLOSED;
             assertTrue(allowed, () -> "the checkpoint failed: " + e);
         } else {
             request.result();

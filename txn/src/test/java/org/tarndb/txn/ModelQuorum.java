@@ -58,7 +58,7 @@ final class ModelQuorum {
                 boolean due = db.scheduler.nanoTime() - prepared.preparedNanos() >= TIMEOUT.toNanos();
                 assertTrue(
                         prepared.synchronous() && (undecidable || (due && !hasDecided(prepared))),
-                        () -> "unexpectedly, " + prepared + " is rolled back");
+                        () -> "unexpected rollback of " + prepared);
                 model.rollBackFrom(prepared.csn());
                 return true;
             }

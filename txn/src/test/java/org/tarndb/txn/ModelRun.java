@@ -32,7 +32,7 @@ import org.tarndb.txn.lock.LockMode;
 final class ModelRun {
     private static final int TRANSACTIONS = 4;
     private static final int KEYS = 6;
-    private static final Predicate<String> HELD =
+    private static final Predicate<String> HELD_THREADS =
             name -> name.startsWith("tarn-build") || name.startsWith("tarn journal") || name.equals("tarn-checkpoint");
     private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
     private static final List<SyncPolicy> POLICIES =
@@ -101,10 +101,10 @@ final class ModelRun {
             options = options.withQuorum(quorum.quorum()).withLimboTimeout(ModelQuorum.TIMEOUT);
         }
         if (onFiles) {
-            return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD);
+            return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS);
         }
         TestDatabase opened = new TestDatabase(random.nextLong(), options, buildOptions);
-        opened.scheduler.holdStarted(HELD);
+        opened.scheduler.holdStarted(HELD_THREADS);
         return opened;
     }
 
@@ -156,9 +156,9 @@ final class ModelRun {
         List<ModelTransaction> waiting =
                 transactions.stream().filter(ModelTransaction::isWaiting).toList();
         if (!waiting.isEmpty()) {
-            ModelTransaction t = waiting.get(random.nextInt(waiting.size()));
-            log("cancel " + t);
-            t.cancel();
+            ModelTransaction transaction = waiting.get(random.nextInt(waiting.size()));
+            log("cancel " + transaction);
+            transaction.cancel();
         }
     }
 
@@ -166,9 +166,10 @@ final class ModelRun {
         if (transactions.size() < TRANSACTIONS && random.nextInt(3) == 0) {
             IsolationLevel isolation = LEVELS.get(random.nextInt(LEVELS.size()));
             Durability durability = DURABILITIES.get(random.nextInt(DURABILITIES.size()));
-            ModelTransaction t = new ModelTransaction(db, model, db.scheduler.actor("T" + ++actors), isolation);
-            t.setCommitMode(durability, policy, hasQuorum && random.nextInt(3) == 0);
-            transactions.add(t);
+            ModelTransaction transaction =
+                    new ModelTransaction(db, model, db.scheduler.actor("T" + ++actors), isolation);
+            transaction.setCommitMode(durability, policy, hasQuorum && random.nextInt(3) == 0);
+            transactions.add(transaction);
             log("T" + actors + " begins, " + isolation + ", durability " + durability);
             return;
         }
@@ -177,74 +178,81 @@ final class ModelRun {
         if (idle.isEmpty()) {
             return;
         }
-        ModelTransaction t = idle.get(random.nextInt(idle.size()));
-        String before = t.toString();
-        log(before + " " + act(t));
+        ModelTransaction transaction = idle.get(random.nextInt(idle.size()));
+        String before = transaction.toString();
+        log(before + " " + act(transaction));
     }
 
-    private String act(ModelTransaction t) {
+    private String act(ModelTransaction transaction) {
         int choice = random.nextInt(100);
         if (choice < 48) {
-            return statement(t);
+            return statement(transaction);
         } else if (choice < 55) {
-            t.query();
+            transaction.query();
             return "query";
         } else if (choice < 62) {
-            t.setSavepoint();
+            transaction.setSavepoint();
             return "savepoint";
         } else if (choice < 68) {
-            t.rollbackToSavepoint();
+            transaction.rollbackToSavepoint();
             return "rollback to savepoint";
         } else if (choice < 75) {
-            t.rollback();
+            transaction.rollback();
             return "rollback";
         }
-        t.commit();
+        transaction.commit();
         return "commit";
     }
 
-    private String statement(ModelTransaction t) {
+    private String statement(ModelTransaction transaction) {
         long a = random.nextInt(KEYS);
         long other = random.nextInt(KEYS);
         Object b = random.nextInt(6) == 0 ? ModelVersions.NULL : (Object) (long) random.nextInt(KEYS + 2);
         return switch (random.nextInt(13)) {
-            case 0, 1, 2 -> run(t, "insert {" + a + ", " + b + "}", w -> w.insert(a, b));
-            case 3, 4 -> run(t, "update {" + a + ", " + b + "}", w -> w.update(a, b));
+            case 0, 1, 2 -> run(transaction, "insert {" + a + ", " + b + "}", recorder -> recorder.insert(a, b));
+            case 3, 4 -> run(transaction, "update {" + a + ", " + b + "}", recorder -> recorder.update(a, b));
             case 5 ->
                 run(
-                        t,
+                        transaction,
                         "increment " + a,
-                        w -> w.update(a, w.read(a) instanceof Long old ? (Object) (old + 1) : ModelVersions.NULL));
-            case 6 -> run(t, "delete " + a, w -> w.delete(a));
-            case 7 -> run(t, "move " + a + " to " + other, w -> w.move(a, other));
-            case 8 -> run(t, "touch " + a, w -> w.update(a, Objects.requireNonNullElse(w.read(a), ModelVersions.NULL)));
+                        recorder -> recorder.update(
+                                a, recorder.read(a) instanceof Long old ? (Object) (old + 1) : ModelVersions.NULL));
+            case 6 -> run(transaction, "delete " + a, recorder -> recorder.delete(a));
+            case 7 -> run(transaction, "move " + a + " to " + other, recorder -> recorder.move(a, other));
+            case 8 ->
+                run(
+                        transaction,
+                        "touch " + a,
+                        recorder ->
+                                recorder.update(a, Objects.requireNonNullElse(recorder.read(a), ModelVersions.NULL)));
             case 9 ->
-                run(t, "insert {" + a + ", " + b + "} and {" + other + ", " + b + "}", w -> {
-                    w.insert(a, b);
-                    w.insert(other, b);
+                run(transaction, "insert {" + a + ", " + b + "} and {" + other + ", " + b + "}", recorder -> {
+                    recorder.insert(a, b);
+                    recorder.insert(other, b);
                 });
             case 10 ->
-                run(t, "increment all", w -> {
+                run(transaction, "increment all", recorder -> {
                     for (long row = 0; row < KEYS; row++) {
-                        w.update(row, w.read(row) instanceof Long old ? (Object) (old + 1) : ModelVersions.NULL);
+                        recorder.update(
+                                row, recorder.read(row) instanceof Long old ? (Object) (old + 1) : ModelVersions.NULL);
                     }
                 });
             case 11 -> {
                 LockMode mode = random.nextBoolean() ? LockMode.SHARED : LockMode.EXCLUSIVE;
-                yield run(t, "lock " + a + " " + mode, w -> w.lock(a, mode));
+                yield run(transaction, "lock " + a + " " + mode, recorder -> recorder.lock(a, mode));
             }
             default ->
                 random.nextInt(3) == 0
-                        ? run(t, "drop index", ModelTransaction.Recorder::dropIndex)
-                        : run(t, "delete " + a + " and fail", w -> {
-                            w.delete(a);
-                            w.fail();
+                        ? run(transaction, "drop index", ModelTransaction.Recorder::dropIndex)
+                        : run(transaction, "delete " + a + " and fail", recorder -> {
+                            recorder.delete(a);
+                            recorder.fail();
                         });
         };
     }
 
-    private static String run(ModelTransaction t, String description, ModelTransaction.Body body) {
-        t.execute(description, body);
+    private static String run(ModelTransaction transaction, String description, ModelTransaction.Body body) {
+        transaction.execute(description, body);
         return description;
     }
 
@@ -334,7 +342,8 @@ final class ModelRun {
             List<Map<Long, Object>> unknownAfterKill = model.possibleAfterKill(quorum);
             transactions.forEach(ModelTransaction::onCascadingRollback);
             db.scheduler.runUntilIdle();
-            boolean unknown = transactions.stream().anyMatch(t -> t.commitError() == ErrorCode.OUTCOME_UNKNOWN);
+            boolean unknown = transactions.stream()
+                    .anyMatch(transaction -> transaction.commitError() == ErrorCode.OUTCOME_UNKNOWN);
             model.rollBackFrom(Long.MIN_VALUE);
             afterEvent();
             boolean crash = random.nextBoolean();
@@ -427,9 +436,9 @@ final class ModelRun {
     private void confirm() {
         model.confirmUpTo(db.database.confirmedVersion().csn());
         disk.check();
-        for (ModelTransaction t : transactions) {
-            if (t.isDurable()) {
-                model.markDurable(t.csn());
+        for (ModelTransaction transaction : transactions) {
+            if (transaction.isDurable()) {
+                model.markDurable(transaction.csn());
             }
         }
     }
@@ -444,17 +453,17 @@ final class ModelRun {
         db.scheduler.runUntilIdle();
         confirm();
         mirrorRollbacks(journalFailed);
-        for (ModelTransaction t : List.copyOf(transactions)) {
-            Boolean succeeded = t.commitSucceeded();
+        for (ModelTransaction transaction : List.copyOf(transactions)) {
+            Boolean succeeded = transaction.commitSucceeded();
             if (succeeded != null) {
-                boolean confirmed = model.limbo().stream().noneMatch(p -> p.csn() == t.csn())
-                        && t.csn() <= db.database.confirmedVersion().csn();
-                assertTrue(!succeeded || confirmed, () -> t + " returned from commit before confirmation");
-                if (succeeded && t.hasDdl()) {
+                boolean confirmed = model.limbo().stream().noneMatch(p -> p.csn() == transaction.csn())
+                        && transaction.csn() <= db.database.confirmedVersion().csn();
+                assertTrue(!succeeded || confirmed, () -> transaction + " returned from commit before confirmation");
+                if (succeeded && transaction.hasDdl()) {
                     build.dropConfirmed();
                 }
             }
-            t.poll();
+            transaction.poll();
         }
         transactions.removeIf(ModelTransaction::isFinished);
         db.checkInvariants();

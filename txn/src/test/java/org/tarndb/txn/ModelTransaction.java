@@ -75,7 +75,7 @@ final class ModelTransaction {
     private boolean queried;
     private boolean syncOnCommit;
     private boolean synchronous;
-    private boolean timePassed;
+    private boolean lockTimeoutElapsed;
     private boolean canceled;
 
     ModelTransaction(TestDatabase db, ModelVersions model, Actor actor, IsolationLevel isolation) {
@@ -126,7 +126,7 @@ final class ModelTransaction {
 
     /** Records that the lock timeout has elapsed, so a blocked statement may fail. */
     void onLockTimeoutElapsed() {
-        timePassed |= isWaiting();
+        lockTimeoutElapsed |= isWaiting();
     }
 
     void cancel() {
@@ -137,7 +137,7 @@ final class ModelTransaction {
     private Cancellation begin() {
         cancellation = new Cancellation();
         canceled = false;
-        timePassed = false;
+        lockTimeoutElapsed = false;
         return cancellation;
     }
 
@@ -325,7 +325,7 @@ final class ModelTransaction {
     }
 
     void commit() {
-        boolean changesAny = !changes.isEmpty() || hasDdl;
+        boolean hasChanges = !changes.isEmpty() || hasDdl;
         Map<Long, Object> tip = model.tip();
         Call<?> call = actor.call(transaction::commit);
         commit = call;
@@ -333,7 +333,7 @@ final class ModelTransaction {
         if (failure instanceof TarnException e && e.code() != ErrorCode.COMMIT_ROLLED_BACK) {
             checkCommitError(e, tip);
             finished = true;
-        } else if (changesAny) {
+        } else if (hasChanges) {
             csn = db.database.pipeline().tip().csn();
             before.forEach((a, original) ->
                     assertEquals(original, tip.getOrDefault(a, ABSENT), "lost update of row " + a + " by " + actor));
@@ -345,9 +345,13 @@ final class ModelTransaction {
     /** Checks that the rows a {@code SERIALIZABLE} transaction read are unchanged at its commit point. */
     private void checkSerial(Map<Long, Object> tip) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE) {
-            assertTrue(!queried || tip.equals(snapshot), () -> actor + " has read all of " + snapshot);
+            assertTrue(
+                    !queried || tip.equals(snapshot),
+                    () -> actor + " committed despite a change to the scanned rows " + snapshot);
             readKeys.forEach(a -> assertEquals(
-                    snapshot.getOrDefault(a, ABSENT), tip.getOrDefault(a, ABSENT), () -> actor + " has read " + a));
+                    snapshot.getOrDefault(a, ABSENT),
+                    tip.getOrDefault(a, ABSENT),
+                    () -> actor + " committed despite a stale read of row " + a));
         }
     }
 
@@ -363,7 +367,7 @@ final class ModelTransaction {
                         () -> "unique violation without a duplicate: " + e);
             case DEPENDENCY_ROLLED_BACK -> assertTrue(cascadeSeen, () -> "nothing was rolled back, but: " + e);
             case DATABASE_READ_ONLY, DATABASE_CLOSED, OUTCOME_UNKNOWN -> {}
-            default -> throw new AssertionError(actor + " failed at its commit", e);
+            default -> throw new AssertionError(actor + " failed to commit", e);
         }
     }
 
@@ -407,7 +411,7 @@ final class ModelTransaction {
         switch (e.code()) {
             case CHECK_VIOLATION, DEADLOCK_DETECTED, DATABASE_READ_ONLY, DATABASE_CLOSED -> {}
             case UNDEFINED_OBJECT, OBJECT_NOT_IN_STATE -> {}
-            case LOCK_TIMEOUT -> assertTrue(timePassed, () -> "no time has passed, but: " + e);
+            case LOCK_TIMEOUT -> assertTrue(lockTimeoutElapsed, () -> "no time has passed, but: " + e);
             case QUERY_CANCELED -> assertTrue(canceled, () -> "unexpected cancellation: " + e);
             case UNIQUE_VIOLATION ->
                 assertTrue(mayBeDuplicate(), () -> actor + " was rejected without a duplicate: " + e);
@@ -453,7 +457,7 @@ final class ModelTransaction {
 
     @Override
     public String toString() {
-        return actor + "(" + (finished ? "ended" : isWaiting() ? "waits" : commit != null ? "commits" : "idle") + " "
-                + changes + ")";
+        return actor + "(" + (finished ? "ended" : isWaiting() ? "waiting" : commit != null ? "committing" : "idle")
+                + " " + changes + ")";
     }
 }

@@ -39,7 +39,7 @@ class OnlineForeignKeyModelTest {
     private static final int WRITERS = 4;
     private static final int IDS = 5;
 
-    private static final Set<ErrorCode> EXPECTED = EnumSet.of(
+    private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
@@ -257,7 +257,7 @@ class OnlineForeignKeyModelTest {
                 call = null;
                 if (done.isFailed()) {
                     ErrorCode code = done.failure(TarnException.class).code();
-                    assertTrue(EXPECTED.contains(code), context + ": " + done.failure());
+                    assertTrue(EXPECTED_ERRORS.contains(code), context + ": " + done.failure());
                 }
             }
 

@@ -49,9 +49,9 @@ class OnlineForeignKeyRecoveryTest {
     private static void createIndex(TestDatabase db, ForeignKeyFixture tables) {
         db.run("CREATE INDEX", () -> {
             Transaction transaction = db.begin();
-            transaction.execute("CREATE INDEX", Cancellation.never(), s -> {
+            transaction.execute("CREATE INDEX", Cancellation.never(), statement -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, false, false)), false, false);
-                return s.schema().createIndex(tables.table(ForeignKeyFixture.CHILD), spec);
+                return statement.schema().createIndex(tables.table(ForeignKeyFixture.CHILD), spec);
             });
             transaction.commit();
         });

@@ -64,47 +64,53 @@ class OnlineForeignKeyTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void activatesKeyWhenAllRowsAreValid(boolean toUnique) {
-        try (OnlineForeignKeyFixture f = fixture(toUnique)) {
-            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
-            f.commit(t -> f.tables.insertChild(t, 12, null));
-            f.register();
-            f.prepareEnforcement();
-            f.finish(BuildPhase.DONE);
-            ForeignKeyFixture.Writer late = f.tables.writer(IsolationLevel.READ_COMMITTED);
+        try (OnlineForeignKeyFixture fixture = fixture(toUnique)) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
+            fixture.commit(transaction -> fixture.tables.insertChild(transaction, 12, null));
+            fixture.register();
+            fixture.prepareEnforcement();
+            fixture.finish(BuildPhase.DONE);
+            ForeignKeyFixture.Writer late = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             assertFailed(
-                    ErrorCode.FOREIGN_KEY_VIOLATION, late.submit(() -> f.tables.insertChild(late.transaction, 13, 9L)));
+                    ErrorCode.FOREIGN_KEY_VIOLATION,
+                    late.submit(() -> fixture.tables.insertChild(late.transaction, 13, 9L)));
             late.rollback();
         }
     }
 
     @Test
     void enforcesKeyImmediatelyWithExistingIndex() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            f.commit(t -> t.execute("CREATE INDEX", Cancellation.never(), s -> {
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            fixture.commit(transaction -> transaction.execute("CREATE INDEX", Cancellation.never(), statement -> {
                 IndexSpec spec = new IndexSpec("I", List.of(new IndexColumn(1, true, false)), false, false);
-                return s.schema().createIndex(f.tables.table(ForeignKeyFixture.CHILD), spec);
+                return statement.schema().createIndex(fixture.tables.table(ForeignKeyFixture.CHILD), spec);
             }));
-            f.register();
-            assertEquals(ForeignKeyState.VALIDATING, f.state(f.db.database.confirmedVersion()));
-            assertEquals(1, f.tables.table(ForeignKeyFixture.CHILD).indexes().size());
-            f.finish(BuildPhase.DONE);
-            f.commit(t -> t.execute("DROP INDEX I", Cancellation.never(), s -> {
-                s.schema().dropIndex(new TableName("public", "I"));
+            fixture.register();
+            assertEquals(ForeignKeyState.VALIDATING, fixture.state(fixture.db.database.confirmedVersion()));
+            assertEquals(
+                    1, fixture.tables.table(ForeignKeyFixture.CHILD).indexes().size());
+            fixture.finish(BuildPhase.DONE);
+            fixture.commit(transaction -> transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
+                statement.schema().dropIndex(new TableName("public", "I"));
                 return 0;
             }));
-            assertTrue(f.tables.table(ForeignKeyFixture.CHILD).indexes().get(0).isOwnedByForeignKey());
+            assertTrue(fixture.tables
+                    .table(ForeignKeyFixture.CHILD)
+                    .indexes()
+                    .get(0)
+                    .isOwnedByForeignKey());
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void orphanFailsBuild(boolean toUnique) {
-        try (OnlineForeignKeyFixture f = fixture(toUnique)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            f.register();
-            f.finishWithOrphan(11, toUnique ? "(P) = (107)" : "(P) = (7)");
-            assertEquals(Map.of(10L, 1L, 11L, 7L), f.tables.children());
+        try (OnlineForeignKeyFixture fixture = fixture(toUnique)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            fixture.register();
+            fixture.finishWithOrphan(11, toUnique ? "(P) = (107)" : "(P) = (7)");
+            assertEquals(Map.of(10L, 1L, 11L, 7L), fixture.tables.children());
         }
     }
 
@@ -112,24 +118,24 @@ class OnlineForeignKeyTest {
     @EnumSource(Outcome.class)
     void waitsForPreparedRepairOfOrphan(Outcome outcome) {
         for (int repair = 0; repair < 3; repair++) {
-            try (OnlineForeignKeyFixture f = fixture(false)) {
-                f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-                f.register();
-                f.enforce();
-                ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            try (OnlineForeignKeyFixture fixture = fixture(false)) {
+                fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+                fixture.register();
+                fixture.enforce();
+                ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
                 switch (repair) {
-                    case 0 -> t.execute(() -> f.tables.deleteChild(t.transaction, 11));
-                    case 1 -> t.execute(() -> f.tables.reparentChild(t.transaction, 11, 1L));
-                    default -> t.execute(() -> f.tables.insertParent(t.transaction, 7));
+                    case 0 -> writer.execute(() -> fixture.tables.deleteChild(writer.transaction, 11));
+                    case 1 -> writer.execute(() -> fixture.tables.reparentChild(writer.transaction, 11, 1L));
+                    default -> writer.execute(() -> fixture.tables.insertParent(writer.transaction, 7));
                 }
-                t.prepare();
-                f.run();
-                assertEquals(BuildPhase.VALIDATING, f.build().status().phase());
-                decide(t, outcome);
+                writer.prepare();
+                fixture.run();
+                assertEquals(BuildPhase.VALIDATING, fixture.build().status().phase());
+                decide(writer, outcome);
                 if (outcome == Outcome.CONFIRMED) {
-                    f.finish(BuildPhase.DONE);
+                    fixture.finish(BuildPhase.DONE);
                 } else {
-                    f.finishWithOrphan(11, "(P) = (7)");
+                    fixture.finishWithOrphan(11, "(P) = (7)");
                 }
             }
         }
@@ -137,86 +143,87 @@ class OnlineForeignKeyTest {
 
     @Test
     void doesNotWaitForInProgressRepairOfOrphan() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{11, 7}});
-            f.register();
-            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.tables.deleteChild(t.transaction, 11));
-            f.finishWithOrphan(11, "(P) = (7)");
-            t.commitAndConfirm();
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{11, 7}});
+            fixture.register();
+            ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            writer.execute(() -> fixture.tables.deleteChild(writer.transaction, 11));
+            fixture.finishWithOrphan(11, "(P) = (7)");
+            writer.commitAndConfirm();
         }
     }
 
     @Test
     void allowsUpdatingExistingOrphan() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            f.register();
-            f.enforce();
-            f.commit(t -> f.tables.reparentChild(t, 11, 7L));
-            f.commit(t -> f.tables.renumberChild(t, 11, 5));
-            f.finishWithOrphan(5, "(P) = (7)");
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            fixture.register();
+            fixture.enforce();
+            fixture.commit(transaction -> fixture.tables.reparentChild(transaction, 11, 7L));
+            fixture.commit(transaction -> fixture.tables.renumberChild(transaction, 11, 5));
+            fixture.finishWithOrphan(5, "(P) = (7)");
         }
     }
 
-    /** The orphan moves behind the scan position. Validation tracks the missing key rather than the row. */
+    /** A prepared commit moves the orphan behind the scan position, then rolls back with the repair before it. */
     @Test
-    void findsOrphanThatMovesDuringValidation() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            f.register();
-            f.enforce();
-            ForeignKeyFixture.Writer repairer = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            repairer.execute(() -> f.tables.insertParent(repairer.transaction, 7));
+    void findsOrphanAfterRepairAndMoveRollBack() {
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            fixture.register();
+            fixture.enforce();
+            ForeignKeyFixture.Writer repairer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            repairer.execute(() -> fixture.tables.insertParent(repairer.transaction, 7));
             repairer.prepare();
-            f.run();
-            ForeignKeyFixture.Writer mover = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            mover.execute(() -> f.tables.renumberChild(mover.transaction, 11, 5));
+            fixture.run();
+            ForeignKeyFixture.Writer mover = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            mover.execute(() -> fixture.tables.renumberChild(mover.transaction, 11, 5));
             mover.prepare();
             repairer.failJournalWrite();
-            f.confirmAll();
-            f.finishWithOrphan(11, "(P) = (7)");
+            fixture.confirmAll();
+            fixture.finishWithOrphan(11, "(P) = (7)");
         }
     }
 
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
     void checksWritesFromBeforeEnforcementAtCommit(IsolationLevel isolation) {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer orphan = f.tables.writer(isolation);
-            orphan.execute(() -> f.tables.insertChild(orphan.transaction, 11, 7L));
-            ForeignKeyFixture.Writer deleter = f.tables.writer(isolation);
-            deleter.execute(() -> f.tables.deleteParent(deleter.transaction, 1));
-            ForeignKeyFixture.Writer good = f.tables.writer(isolation);
-            good.execute(() -> f.tables.insertChild(good.transaction, 12, 2L));
-            f.register();
-            f.enforce();
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer orphan = fixture.tables.writer(isolation);
+            orphan.execute(() -> fixture.tables.insertChild(orphan.transaction, 11, 7L));
+            ForeignKeyFixture.Writer deleter = fixture.tables.writer(isolation);
+            deleter.execute(() -> fixture.tables.deleteParent(deleter.transaction, 1));
+            ForeignKeyFixture.Writer good = fixture.tables.writer(isolation);
+            good.execute(() -> fixture.tables.insertChild(good.transaction, 12, 2L));
+            fixture.register();
+            fixture.enforce();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, orphan.submit(orphan.transaction::commit));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             good.commitAndConfirm();
-            f.finish(BuildPhase.DONE);
-            assertEquals(Map.of(10L, 1L, 12L, 2L), f.tables.children());
+            fixture.finish(BuildPhase.DONE);
+            assertEquals(Map.of(10L, 1L, 12L, 2L), fixture.tables.children());
         }
     }
 
     @ParameterizedTest
     @EnumSource(Outcome.class)
     void validatesRowsPreparedBeforeEnforcement(Outcome outcome) {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            f.register();
-            ForeignKeyFixture.Writer orphan = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            orphan.execute(() -> f.tables.insertChild(orphan.transaction, 11, 7L));
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            fixture.register();
+            ForeignKeyFixture.Writer orphan = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            orphan.execute(() -> fixture.tables.insertChild(orphan.transaction, 11, 7L));
             orphan.prepare();
-            f.run();
+            fixture.run();
             assertEquals(
-                    ForeignKeyState.VALIDATING, f.state(f.db.database.pipeline().tip()));
+                    ForeignKeyState.VALIDATING,
+                    fixture.state(fixture.db.database.pipeline().tip()));
             decide(orphan, outcome);
             if (outcome == Outcome.CONFIRMED) {
-                f.finishWithOrphan(11, "(P) = (7)");
+                fixture.finishWithOrphan(11, "(P) = (7)");
             } else {
-                f.finish(BuildPhase.DONE); // The index activation also rolled back and is retried.
+                fixture.finish(BuildPhase.DONE); // The index activation also rolled back and is retried.
             }
         }
     }
@@ -226,55 +233,55 @@ class OnlineForeignKeyTest {
     @ValueSource(booleans = {false, true})
     void writesFromBeforeEnforcementConflictAtCommit(boolean childFirst) {
         for (Outcome outcome : Outcome.values()) {
-            try (OnlineForeignKeyFixture f = fixture(false)) {
-                f.tables.load(new long[] {1, 2}, new long[][] {{10, 2}});
-                ForeignKeyFixture.Writer child = f.tables.writer(IsolationLevel.READ_COMMITTED);
-                child.execute(() -> f.tables.insertChild(child.transaction, 11, 1L));
-                ForeignKeyFixture.Writer parent = f.tables.writer(IsolationLevel.READ_COMMITTED);
-                parent.execute(() -> f.tables.deleteParent(parent.transaction, 1));
-                f.register();
-                f.enforce();
+            try (OnlineForeignKeyFixture fixture = fixture(false)) {
+                fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 2}});
+                ForeignKeyFixture.Writer child = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+                child.execute(() -> fixture.tables.insertChild(child.transaction, 11, 1L));
+                ForeignKeyFixture.Writer parent = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+                parent.execute(() -> fixture.tables.deleteParent(parent.transaction, 1));
+                fixture.register();
+                fixture.enforce();
                 ForeignKeyFixture.Writer first = childFirst ? child : parent;
                 ForeignKeyFixture.Writer second = childFirst ? parent : child;
                 first.prepare();
                 Call<?> commit = second.submit(second.transaction::commit);
                 assertTrue(commit.isBlocked(), "must wait for the first commit's outcome");
                 decide(first, outcome);
-                f.confirmAll();
+                fixture.confirmAll();
                 assertFailed(
                         outcome == Outcome.CONFIRMED
                                 ? ErrorCode.FOREIGN_KEY_VIOLATION
                                 : ErrorCode.DEPENDENCY_ROLLED_BACK,
                         commit);
-                f.finish(BuildPhase.DONE);
+                fixture.finish(BuildPhase.DONE);
             }
         }
     }
 
     @Test
     void commitTimeCheckHoldsKeyLocksUntilPrepared() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1, 2}, new long[][] {});
-            ForeignKeyFixture.Writer children = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            children.execute(() -> f.tables.insertChild(children.transaction, 11, 1L));
-            children.execute(() -> f.tables.insertChild(children.transaction, 12, 2L));
-            ForeignKeyFixture.Writer parent = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            parent.execute(() -> f.tables.deleteParent(parent.transaction, 1));
-            f.register();
-            f.enforce();
-            ForeignKeyFixture.Writer other = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            other.execute(() -> f.tables.deleteParent(other.transaction, 2));
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {});
+            ForeignKeyFixture.Writer children = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            children.execute(() -> fixture.tables.insertChild(children.transaction, 11, 1L));
+            children.execute(() -> fixture.tables.insertChild(children.transaction, 12, 2L));
+            ForeignKeyFixture.Writer parent = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            parent.execute(() -> fixture.tables.deleteParent(parent.transaction, 1));
+            fixture.register();
+            fixture.enforce();
+            ForeignKeyFixture.Writer other = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            other.execute(() -> fixture.tables.deleteParent(other.transaction, 2));
             Call<?> first = children.submit(children.transaction::commit);
             assertTrue(first.isBlocked(), "holds key 1 and waits for key 2");
             Call<?> second = parent.submit(parent.transaction::commit);
             assertTrue(second.isBlocked(), "waits for key 1");
             other.rollback();
-            f.confirmAll();
+            fixture.confirmAll();
             first.result();
-            f.confirmAll();
+            fixture.confirmAll();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, second);
-            f.finish(BuildPhase.DONE);
-            assertEquals(Map.of(11L, 1L, 12L, 2L), f.tables.children());
+            fixture.finish(BuildPhase.DONE);
+            assertEquals(Map.of(11L, 1L, 12L, 2L), fixture.tables.children());
         }
     }
 
@@ -284,89 +291,91 @@ class OnlineForeignKeyTest {
             value = ReferentialAction.class,
             names = {"CASCADE", "SET_NULL"})
     void missedReferentialActionCausesSerializationFailure(ReferentialAction action) {
-        try (OnlineForeignKeyFixture f = onDelete(action)) {
-            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer deleter = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            deleter.execute(() -> f.tables.deleteParent(deleter.transaction, 1));
-            f.register();
-            f.enforce();
+        try (OnlineForeignKeyFixture fixture = onDelete(action)) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer deleter = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            deleter.execute(() -> fixture.tables.deleteParent(deleter.transaction, 1));
+            fixture.register();
+            fixture.enforce();
             assertFailed(ErrorCode.SERIALIZATION_FAILURE, deleter.submit(deleter.transaction::commit));
-            ForeignKeyFixture.Writer again = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            again.execute(() -> f.tables.deleteParent(again.transaction, 1));
+            ForeignKeyFixture.Writer again = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            again.execute(() -> fixture.tables.deleteParent(again.transaction, 1));
             again.commitAndConfirm();
-            f.finish(BuildPhase.DONE);
-            assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), f.tables.children());
+            fixture.finish(BuildPhase.DONE);
+            assertEquals(action == ReferentialAction.CASCADE ? Map.of() : Map.of(10L, -1L), fixture.tables.children());
         }
     }
 
     @Test
     void actionsRunBeforeTheRowsAreValidated() {
-        try (OnlineForeignKeyFixture f = onDelete(ReferentialAction.CASCADE)) {
-            f.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
-            f.register();
-            f.enforce();
-            f.commit(t -> f.tables.deleteParent(t, 1));
-            assertEquals(Map.of(12L, 2L, 13L, 7L), f.tables.children());
-            f.finishWithOrphan(13, "(P) = (7)");
+        try (OnlineForeignKeyFixture fixture = onDelete(ReferentialAction.CASCADE)) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 1}, {12, 2}, {13, 7}});
+            fixture.register();
+            fixture.enforce();
+            fixture.commit(transaction -> fixture.tables.deleteParent(transaction, 1));
+            assertEquals(Map.of(12L, 2L, 13L, 7L), fixture.tables.children());
+            fixture.finishWithOrphan(13, "(P) = (7)");
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void checksDeferredKeyAtCommit(boolean wroteBefore) {
-        try (OnlineForeignKeyFixture f = new OnlineForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
+        try (OnlineForeignKeyFixture fixture = new OnlineForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
                 true, ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, true))) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
-            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}, {11, 7}});
+            ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             if (wroteBefore) {
-                t.execute(() -> f.tables.insertChild(t.transaction, 12, 5L));
+                writer.execute(() -> fixture.tables.insertChild(writer.transaction, 12, 5L));
             }
-            f.register();
-            f.enforce();
+            fixture.register();
+            fixture.enforce();
             if (!wroteBefore) {
-                t.execute(() -> f.tables.insertChild(t.transaction, 12, 5L));
+                writer.execute(() -> fixture.tables.insertChild(writer.transaction, 12, 5L));
             }
-            t.execute(() -> f.tables.reparentChild(t.transaction, 11, 7L));
-            t.execute(() -> f.tables.insertParent(t.transaction, 5));
-            t.commitAndConfirm();
-            f.finishWithOrphan(11, "(P) = (107)");
+            writer.execute(() -> fixture.tables.reparentChild(writer.transaction, 11, 7L));
+            writer.execute(() -> fixture.tables.insertParent(writer.transaction, 5));
+            writer.commitAndConfirm();
+            fixture.finishWithOrphan(11, "(P) = (107)");
         }
     }
 
     @Test
     void prepareDetectsKeyEnforcedAfterChecks() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            f.register();
-            var before = f.db.database.pipeline().tip().catalog();
-            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.tables.insertChild(t.transaction, 11, 7L));
-            Changes changes = t.transaction.state().changes();
-            f.enforce();
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            fixture.register();
+            var before = fixture.db.database.pipeline().tip().catalog();
+            ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            writer.execute(() -> fixture.tables.insertChild(writer.transaction, 11, 7L));
+            Changes changes = writer.transaction.state().changes();
+            fixture.enforce();
             assertThrows(
                     LateForeignKeys.AddedException.class,
-                    () -> f.db.database.pipeline().prepare(changes, CommitMode.DEFAULT, null, null, before));
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, t.submit(t.transaction::commit));
-            f.finish(BuildPhase.DONE);
+                    () -> fixture.db.database.pipeline().prepare(changes, CommitMode.DEFAULT, null, null, before));
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
+            fixture.finish(BuildPhase.DONE);
         }
     }
 
     @Test
     void retriesActivationAfterCascadingRollback() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            f.register();
-            f.enforce();
-            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> f.tables.insertChild(t.transaction, 11, 1L));
-            t.prepare();
-            f.run();
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            fixture.register();
+            fixture.enforce();
+            ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            writer.execute(() -> fixture.tables.insertChild(writer.transaction, 11, 1L));
+            writer.prepare();
+            fixture.run();
             assertEquals(
-                    ForeignKeyState.PUBLIC, f.state(f.db.database.pipeline().tip()));
-            t.failJournalWrite();
+                    ForeignKeyState.PUBLIC,
+                    fixture.state(fixture.db.database.pipeline().tip()));
+            writer.failJournalWrite();
             assertEquals(
-                    ForeignKeyState.VALIDATING, f.state(f.db.database.pipeline().tip()));
-            f.finish(BuildPhase.DONE);
+                    ForeignKeyState.VALIDATING,
+                    fixture.state(fixture.db.database.pipeline().tip()));
+            fixture.finish(BuildPhase.DONE);
         }
     }
 
@@ -379,35 +388,35 @@ class OnlineForeignKeyTest {
     }
 
     private static OnlineForeignKeyFixture fixtureAt(Stage stage) {
-        OnlineForeignKeyFixture f = fixture(false);
-        f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-        f.register();
+        OnlineForeignKeyFixture fixture = fixture(false);
+        fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+        fixture.register();
         switch (stage) {
             case BUILDING -> {}
-            case ENFORCED_IN_THE_TIP -> f.prepareEnforcement();
-            case VALIDATING -> f.enforce();
+            case ENFORCED_IN_THE_TIP -> fixture.prepareEnforcement();
+            case VALIDATING -> fixture.enforce();
             case PUBLIC_IN_THE_TIP -> {
-                f.enforce();
-                f.run();
+                fixture.enforce();
+                fixture.run();
             }
         }
-        return f;
+        return fixture;
     }
 
     @ParameterizedTest
     @EnumSource(Stage.class)
     void cancellationRemovesKeyAtEveryStage(Stage stage) {
-        try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
-            f.build().cancel("injected by test");
-            f.run();
-            f.finish(BuildPhase.CANCELED);
-            f.commit(t -> f.tables.insertChild(t, 11, 7L));
+        try (OnlineForeignKeyFixture fixture = fixtureAt(stage)) {
+            fixture.build().cancel("injected by test");
+            fixture.run();
+            fixture.finish(BuildPhase.CANCELED);
+            fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
         }
     }
 
-    private static Call<?> dropKey(OnlineForeignKeyFixture f, ForeignKeyFixture.Writer ddl) {
-        return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-            s.schema().dropConstraint(f.tables.table(ForeignKeyFixture.CHILD), "FK", false);
+    private static Call<?> dropKey(OnlineForeignKeyFixture fixture, ForeignKeyFixture.Writer ddl) {
+        return ddl.submit(() -> ddl.transaction.execute("DROP CONSTRAINT", Cancellation.never(), statement -> {
+            statement.schema().dropConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", false);
             return 0;
         }));
     }
@@ -416,33 +425,33 @@ class OnlineForeignKeyTest {
     @EnumSource(Stage.class)
     void dropConstraintCancelsBuildOnlyWhenConfirmed(Stage stage) {
         for (Outcome outcome : Outcome.values()) {
-            try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
-                ForeignKeyFixture.Writer ddl = f.tables.writer(IsolationLevel.READ_COMMITTED);
-                Call<?> drop = dropKey(f, ddl);
+            try (OnlineForeignKeyFixture fixture = fixtureAt(stage)) {
+                ForeignKeyFixture.Writer ddl = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+                Call<?> drop = dropKey(fixture, ddl);
                 if (drop.isBlocked()) {
-                    f.confirmAll(); // The drop waits for earlier prepared commits.
+                    fixture.confirmAll(); // The drop waits for earlier prepared commits.
                 }
                 drop.result();
                 Call<?> commit = ddl.submit(ddl.transaction::commit);
-                List<Long> pending = f.db.journal.pendingCsns();
+                List<Long> pending = fixture.db.journal.pendingCsns();
                 long csn = pending.get(pending.size() - 1);
-                f.run();
-                assertFalse(f.build().isEnded(), "the drop may still be rolled back");
+                fixture.run();
+                assertFalse(fixture.build().isEnded(), "the drop may still be rolled back");
                 if (outcome == Outcome.CONFIRMED) {
-                    f.confirmAll();
+                    fixture.confirmAll();
                     commit.result();
-                    f.run();
-                    f.run();
+                    fixture.run();
+                    fixture.run();
                     assertEquals(
                             stage == Stage.PUBLIC_IN_THE_TIP ? BuildPhase.DONE : BuildPhase.CANCELED,
-                            f.build().status().phase());
-                    f.commit(t -> f.tables.insertChild(t, 11, 7L));
+                            fixture.build().status().phase());
+                    fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
                 } else {
-                    pending.stream().filter(earlier -> earlier < csn).forEach(f.db.journal::acknowledge);
-                    f.db.journal.reject(csn);
-                    f.db.scheduler.runUntilIdle();
+                    pending.stream().filter(earlier -> earlier < csn).forEach(fixture.db.journal::acknowledge);
+                    fixture.db.journal.reject(csn);
+                    fixture.db.scheduler.runUntilIdle();
                     assertFailed(ErrorCode.COMMIT_ROLLED_BACK, commit);
-                    f.finish(BuildPhase.DONE);
+                    fixture.finish(BuildPhase.DONE);
                 }
             }
         }
@@ -452,143 +461,156 @@ class OnlineForeignKeyTest {
     @EnumSource(Stage.class)
     void dropTableCancelsBuildAndParentRequiresCascade(Stage stage) {
         for (boolean parent : new boolean[] {false, true}) {
-            try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
-                f.confirmAll();
-                TableDef table = f.tables.table(parent ? ForeignKeyFixture.PARENT : ForeignKeyFixture.CHILD);
+            try (OnlineForeignKeyFixture fixture = fixtureAt(stage)) {
+                fixture.confirmAll();
+                TableDef table = fixture.tables.table(parent ? ForeignKeyFixture.PARENT : ForeignKeyFixture.CHILD);
                 if (parent) {
-                    f.assertFails(ErrorCode.DEPENDENT_OBJECTS, t -> drop(t, table, false));
+                    fixture.assertFails(ErrorCode.DEPENDENT_OBJECTS, transaction -> drop(transaction, table, false));
                 }
                 boolean isDone = stage == Stage.PUBLIC_IN_THE_TIP;
-                f.commit(t -> drop(t, table, parent));
-                f.run();
-                f.run();
+                fixture.commit(transaction -> drop(transaction, table, parent));
+                fixture.run();
+                fixture.run();
                 assertEquals(
                         isDone ? BuildPhase.DONE : BuildPhase.CANCELED,
-                        f.build().status().phase());
+                        fixture.build().status().phase());
                 if (parent) {
-                    f.commit(t -> f.tables.insertChild(t, 11, 7L));
+                    fixture.commit(transaction -> fixture.tables.insertChild(transaction, 11, 7L));
                 }
             }
         }
     }
 
     private static void drop(Transaction transaction, TableDef table, boolean cascade) {
-        transaction.execute("DROP TABLE", Cancellation.never(), s -> {
-            s.schema().dropTables(List.of(table), cascade);
+        transaction.execute("DROP TABLE", Cancellation.never(), statement -> {
+            statement.schema().dropTables(List.of(table), cascade);
             return 0;
         });
     }
 
     @Test
     void earlierDropOfDependencyFailsAtCommit() {
-        try (OnlineForeignKeyFixture f = fixture(true)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer table = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            table.execute(() -> drop(table.transaction, f.tables.table(ForeignKeyFixture.PARENT), false));
-            f.register();
+        try (OnlineForeignKeyFixture fixture = fixture(true)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer table = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            table.execute(() -> drop(table.transaction, fixture.tables.table(ForeignKeyFixture.PARENT), false));
+            fixture.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, table.submit(table.transaction::commit));
-            f.finish(BuildPhase.DONE);
+            fixture.finish(BuildPhase.DONE);
         }
-        try (OnlineForeignKeyFixture f = fixture(true)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer unique = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), s -> {
-                s.schema().dropConstraint(f.tables.table(ForeignKeyFixture.PARENT), "U_KEY", false);
+        try (OnlineForeignKeyFixture fixture = fixture(true)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer unique = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            unique.execute(() -> unique.transaction.execute("DROP CONSTRAINT", Cancellation.never(), statement -> {
+                statement.schema().dropConstraint(fixture.tables.table(ForeignKeyFixture.PARENT), "U_KEY", false);
                 return 0;
             }));
-            f.register();
+            fixture.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, unique.submit(unique.transaction::commit));
-            f.finish(BuildPhase.DONE);
+            fixture.finish(BuildPhase.DONE);
         }
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer column = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            column.execute(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), s -> {
-                return s.schema()
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer column = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            column.execute(() -> column.transaction.execute("DROP COLUMN", Cancellation.never(), statement -> {
+                return statement
+                        .schema()
                         .alterTable(
-                                f.tables.table(ForeignKeyFixture.CHILD),
+                                fixture.tables.table(ForeignKeyFixture.CHILD),
                                 new TableAlteration.DropColumn(1, List.of(), false));
             }));
-            f.register();
+            fixture.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, column.submit(column.transaction::commit));
-            f.finish(BuildPhase.DONE);
+            fixture.finish(BuildPhase.DONE);
         }
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer key = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            key.execute(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), s -> {
-                return s.schema()
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer key = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            key.execute(() -> key.transaction.execute("DROP PRIMARY KEY", Cancellation.never(), statement -> {
+                return statement
+                        .schema()
                         .alterTable(
-                                f.tables.table(ForeignKeyFixture.PARENT),
+                                fixture.tables.table(ForeignKeyFixture.PARENT),
                                 new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
             }));
-            f.register();
+            fixture.register();
             assertFailed(ErrorCode.SCHEMA_CHANGED, key.submit(key.transaction::commit));
-            f.finish(BuildPhase.DONE);
+            fixture.finish(BuildPhase.DONE);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Stage.class)
     void allowsAlterationsExceptTableRewrite(Stage stage) {
-        try (OnlineForeignKeyFixture f = fixtureAt(stage)) {
-            f.confirmAll();
+        try (OnlineForeignKeyFixture fixture = fixtureAt(stage)) {
+            fixture.confirmAll();
             if (stage != Stage.PUBLIC_IN_THE_TIP) {
-                f.assertFails(
+                fixture.assertFails(
                         ErrorCode.OBJECT_IN_USE,
-                        t -> alter(
-                                t,
-                                f.tables.table(ForeignKeyFixture.CHILD),
+                        transaction -> alter(
+                                transaction,
+                                fixture.tables.table(ForeignKeyFixture.CHILD),
                                 new TableAlteration.ChangePrimaryKey(List.of(), "CHILD_PKEY")));
             }
             ColumnDef added = new ColumnDef("Z", SqlType.INTEGER, true, null);
-            f.commit(t -> alter(
-                    t, f.tables.table(ForeignKeyFixture.PARENT), new TableAlteration.DropColumn(2, List.of(), false)));
-            f.commit(t -> alter(
-                    t,
-                    f.tables.table(ForeignKeyFixture.PARENT),
+            fixture.commit(transaction -> alter(
+                    transaction,
+                    fixture.tables.table(ForeignKeyFixture.PARENT),
+                    new TableAlteration.DropColumn(2, List.of(), false)));
+            fixture.commit(transaction -> alter(
+                    transaction,
+                    fixture.tables.table(ForeignKeyFixture.PARENT),
                     new TableAlteration.ChangeColumn(0, new ColumnDef("NUMBER", SqlType.INTEGER, false, null))));
-            f.commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-                s.schema().renameConstraint(f.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
+            fixture.commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
+                statement.schema().renameConstraint(fixture.tables.table(ForeignKeyFixture.CHILD), "FK", "GK");
                 return 0;
             }));
-            f.commit(t -> alter(t, f.tables.table(ForeignKeyFixture.CHILD), new TableAlteration.AddColumn(added, 5L)));
-            f.finish(BuildPhase.DONE);
-            ForeignKeyDef renamed = f.key(f.db.database.confirmedVersion());
+            fixture.commit(transaction -> alter(
+                    transaction,
+                    fixture.tables.table(ForeignKeyFixture.CHILD),
+                    new TableAlteration.AddColumn(added, 5L)));
+            fixture.finish(BuildPhase.DONE);
+            ForeignKeyDef renamed = fixture.key(fixture.db.database.confirmedVersion());
             assertTrue(renamed != null && renamed.name().equals("GK"), () -> "renamed: " + renamed);
-            assertTrue(f.db.indexExists("GK") && !f.db.indexExists("FK"));
+            assertTrue(fixture.db.indexExists("GK") && !fixture.db.indexExists("FK"));
         }
     }
 
     private static void alter(Transaction transaction, TableDef table, TableAlteration alteration) {
-        transaction.execute("ALTER TABLE", Cancellation.never(), s -> s.schema().alterTable(table, alteration));
+        transaction.execute(
+                "ALTER TABLE",
+                Cancellation.never(),
+                statement -> statement.schema().alterTable(table, alteration));
     }
 
     @Test
     void rejectsLockedOrDuplicateName() {
-        try (OnlineForeignKeyFixture f = fixture(false)) {
-            f.tables.load(new long[] {1}, new long[][] {{10, 1}});
-            ForeignKeyFixture.Writer t = f.tables.writer(IsolationLevel.READ_COMMITTED);
-            t.execute(() -> t.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), s -> {
-                s.schema().addForeignKey(f.tables.table(ForeignKeyFixture.CHILD), f.tables.foreignKey());
+        try (OnlineForeignKeyFixture fixture = fixture(false)) {
+            fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
+            ForeignKeyFixture.Writer writer = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            writer.execute(() -> writer.transaction.execute("ADD FOREIGN KEY", Cancellation.never(), statement -> {
+                statement
+                        .schema()
+                        .addForeignKey(fixture.tables.table(ForeignKeyFixture.CHILD), fixture.tables.foreignKey());
                 return 0;
             }));
-            TarnException inUse = assertThrows(TarnException.class, () -> start(f));
+            TarnException inUse = assertThrows(TarnException.class, () -> start(fixture));
             assertEquals(ErrorCode.OBJECT_IN_USE, inUse.code());
-            t.rollback();
-            f.register();
-            TarnException duplicate = assertThrows(TarnException.class, () -> start(f));
+            writer.rollback();
+            fixture.register();
+            TarnException duplicate = assertThrows(TarnException.class, () -> start(fixture));
             assertEquals(ErrorCode.DUPLICATE_OBJECT, duplicate.code());
-            f.finish(BuildPhase.DONE);
+            fixture.finish(BuildPhase.DONE);
         }
     }
 
-    private static void start(OnlineForeignKeyFixture f) {
-        f.db.database
+    private static void start(OnlineForeignKeyFixture fixture) {
+        fixture.db
+                .database
                 .builds()
                 .startForeignKey(
-                        f.tables.table(ForeignKeyFixture.CHILD),
-                        f.tables.foreignKey(),
+                        fixture.tables.table(ForeignKeyFixture.CHILD),
+                        fixture.tables.foreignKey(),
                         new TreeMap<>(),
                         Cancellation.never());
     }

@@ -37,7 +37,7 @@ import org.tarndb.txn.indexbuild.ManualBuild;
  */
 class RecoveryTest {
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
-    private static final Predicate<String> BUILDS = name -> name.startsWith("tarn-build");
+    private static final Predicate<String> BUILD_THREADS = name -> name.startsWith("tarn-build");
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -76,7 +76,7 @@ class RecoveryTest {
         return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
     }
 
-    private static IndexBuild running(TestDatabase db) {
+    private static IndexBuild runningBuild(TestDatabase db) {
         IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
         assertNotNull(build, "the build must be running");
         return build;
@@ -87,18 +87,18 @@ class RecoveryTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void issue4066ResumesBuildAfterCrash(int steps) {
-        TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 10, 2, 20, 3, 30);
         db.startBuild("I", true);
         for (int i = 0; i < steps; i++) {
             assertEquals(PREPARED, manualBuild(db).step());
         }
-        Transaction t = db.begin();
-        db.update(t, 1, 11L);
-        db.insert(t, 0, 5L);
-        commit(db, t);
-        db = crashAndOpen(db, BUILDS);
-        IndexBuild build = running(db);
+        Transaction transaction = db.begin();
+        db.update(transaction, 1, 11L);
+        db.insert(transaction, 0, 5L);
+        commit(db, transaction);
+        db = crashAndOpen(db, BUILD_THREADS);
+        IndexBuild build = runningBuild(db);
         assertEquals(Set.of(), db.entries("I"), "steps are not persisted");
         db.scheduler.background("tarn-build").unhold();
         db.scheduler.runUntilIdle();
@@ -111,7 +111,7 @@ class RecoveryTest {
 
     @Test
     void issue8530ResumesBuildFromCheckpoint() {
-        TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
         assertEquals(PREPARED, manualBuild(db).step());
@@ -126,7 +126,7 @@ class RecoveryTest {
 
     @Test
     void issue10233BuildFinishesDuringCheckpoint() {
-        TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 10);
         db.startBuild("I", true);
         Call<?> checkpoint = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
@@ -146,9 +146,9 @@ class RecoveryTest {
         db.startBuild("I", true);
         db.scheduler.runUntilIdle();
         db.load(1, 10);
-        Transaction t = db.begin();
-        db.delete(t, 1);
-        commit(db, t);
+        Transaction transaction = db.begin();
+        db.delete(transaction, 1);
+        commit(db, transaction);
         checkpoint(db);
         close(db);
         db = open();
@@ -178,7 +178,7 @@ class RecoveryTest {
 
     @Test
     void doesNotResumeCanceledOrFailedBuilds() {
-        TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 7, 2, 7);
         IndexBuild canceled = db.startBuild("I", false);
         canceled.cancel("test request");
@@ -215,13 +215,13 @@ class RecoveryTest {
     /** A step's CSN never appears in the journal, but records written after recovery must still have higher CSNs. */
     @Test
     void recoversCheckpointTakenAtStepCsn() {
-        TestDatabase db = open(DatabaseOptions.defaults(), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults(), BUILD_THREADS);
         db.load(1, 10, 2, 20);
         db.startBuild("I", true);
         assertEquals(PREPARED, manualBuild(db).step());
         assertEquals(PREPARED, manualBuild(db).step());
         checkpoint(db);
-        db = crashAndOpen(db, BUILDS);
+        db = crashAndOpen(db, BUILD_THREADS);
         db.load(3, 30);
         assertEquals(PREPARED, manualBuild(db).step());
         db.scheduler.background("tarn-build").unhold();
@@ -238,7 +238,7 @@ class RecoveryTest {
     @Test
     void closeConfirmsPreparedCommitsAndAbortsOthers() {
         TestDatabase db =
-                open(DatabaseOptions.defaults(), name -> BUILDS.test(name) || name.startsWith("tarn journal"));
+                open(DatabaseOptions.defaults(), name -> BUILD_THREADS.test(name) || name.startsWith("tarn journal"));
         db.load(1, 10, 2, 20);
         IndexBuild build = db.startBuild("I", true);
         Transaction inProgress = db.begin();
@@ -305,7 +305,7 @@ class RecoveryTest {
 
     @Test
     void interruptedThreadClosesDatabaseDuringBuild() {
-        TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(4), BUILDS);
+        TestDatabase db = open(DatabaseOptions.defaults().withCheckpointJournalBytes(4), BUILD_THREADS);
         db.load(1, 10);
         db.startBuild("I", true);
         Call<Boolean> closing = db.scheduler.actor("close").submit(() -> {
@@ -345,15 +345,15 @@ class RecoveryTest {
         TestDatabase db = open();
         db.load(1, 10);
         files.fail(operation, "**/journal/*", 0, 1, operation == Operation.FORCE ? Fault.DISK_FULL : Fault.IO_ERROR);
-        Transaction t = db.begin();
-        db.insert(t, 2, 20L);
-        Transaction dependent = db.begin();
-        Call<?> commit = db.scheduler.actor("T").call(t::commit);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 2, 20L);
+        Transaction later = db.begin();
+        Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
         db.scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.COMMIT_ROLLED_BACK,
                 commit.failure(TarnException.class).code());
-        TarnException e = assertThrows(TarnException.class, () -> db.insert(dependent, 3, 30L));
+        TarnException e = assertThrows(TarnException.class, () -> db.insert(later, 3, 30L));
         assertEquals(ErrorCode.DATABASE_READ_ONLY, e.code());
         String message = e.getMessage();
         assertNotNull(message);
@@ -393,9 +393,9 @@ class RecoveryTest {
     void checkpointExcludesPreparedCommits() {
         TestDatabase db = open(DatabaseOptions.defaults(), name -> name.startsWith("tarn journal"));
         db.load(1, 10);
-        Transaction t = db.begin();
-        db.insert(t, 2, 20L);
-        Call<?> commit = db.scheduler.actor("T").call(t::commit);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 2, 20L);
+        Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
         checkpoint(db);
         files.fail(Operation.WRITE, "**/journal/*", 0, 1, Fault.DISK_FULL);
         db.scheduler.background("tarn journal").proceed();

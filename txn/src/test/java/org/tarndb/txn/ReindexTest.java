@@ -49,10 +49,10 @@ class ReindexTest {
     private void createIndexedTable(boolean unique, long... pairs) {
         db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
         db.load(pairs);
-        commit(t -> t.execute(
+        commit(transaction -> transaction.execute(
                 "CREATE INDEX",
                 Cancellation.never(),
-                s -> s.schema().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
+                statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", unique))));
     }
 
     private void commit(Consumer<Transaction> body) {
@@ -156,10 +156,10 @@ class ReindexTest {
         assertNotEquals(Set.of("(10, 1)", "(20, 2)", "(30, 3)"), db.entries("I"));
         IndexBuild build = start();
         assertEquals(Set.of("(10, 1)", "(30, 3)", "(99, 3)"), db.entries("I"), "the old entries stay in use");
-        commit(t -> db.insert(t, 4, 40L));
+        commit(transaction -> db.insert(transaction, 4, 40L));
         runBuild();
         db.journal.acknowledgeAll();
-        commit(t -> db.update(t, 1, 11L));
+        commit(transaction -> db.update(transaction, 1, 11L));
         finish(build, BuildPhase.DONE);
         assertEquals(id, index(db.database.confirmedVersion()).id(), "the index keeps its ID");
         assertIndexMatchesRows();
@@ -171,10 +171,10 @@ class ReindexTest {
         createIndexedTable(false, 1, 10, 2, 20);
         corrupt(entries -> entries.remove(entry(20, 2)));
         IndexBuild build = start();
-        Transaction t = db.begin();
+        Transaction transaction = db.begin();
         Call<?> commit = db.scheduler.actor("T").call(() -> {
-            db.insert(t, 3, 30L);
-            t.commit();
+            db.insert(transaction, 3, 30L);
+            transaction.commit();
         });
         runBuild();
         runBuild();
@@ -192,7 +192,7 @@ class ReindexTest {
     void reportsDuplicateRowsAsCorruption() {
         createIndexedTable(true, 1, 10, 2, 20);
         corrupt(entries -> entries.remove(entry(10, 1)));
-        commit(t -> db.insert(t, 3, 10L));
+        commit(transaction -> db.insert(transaction, 3, 10L));
         corrupt(entries -> entries.put(entry(10, 1), new byte[0]));
         IndexBuild build = start();
         for (int i = 0; i < 20 && !build.isEnded(); i++) {
@@ -240,8 +240,8 @@ class ReindexTest {
         IndexBuild build = start();
         Transaction ddl = db.begin();
         Call<?> drop = db.scheduler.actor("DDL").call(() -> {
-            ddl.execute("DROP INDEX", Cancellation.never(), s -> {
-                s.schema().dropIndex(INDEX);
+            ddl.execute("DROP INDEX", Cancellation.never(), statement -> {
+                statement.schema().dropIndex(INDEX);
                 return 0;
             });
             ddl.commit();
@@ -270,8 +270,8 @@ class ReindexTest {
         createIndexedTable(false, 1, 10, 2, 20);
         IndexBuild build = start();
         assertEquals(build, db.database.builds().find(INDEX));
-        commit(t -> t.execute("RENAME", Cancellation.never(), s -> {
-            s.schema().renameIndex(INDEX, "J");
+        commit(transaction -> transaction.execute("RENAME", Cancellation.never(), statement -> {
+            statement.schema().renameIndex(INDEX, "J");
             return 0;
         }));
         assertNull(db.database.builds().find(INDEX));
@@ -310,8 +310,8 @@ class ReindexTest {
         for (long i = 0; i < 20 && !(reindex.isEnded() && other.isEnded()); i++) {
             (i % 2 == 0 ? first : second).proceed();
             long key = 100 + i;
-            commit(t -> db.insert(t, key, key));
-            commit(t -> db.update(t, 1, key + 1000));
+            commit(transaction -> db.insert(transaction, key, key));
+            commit(transaction -> db.update(transaction, 1, key + 1000));
             db.journal.acknowledgeAll();
             db.scheduler.runUntilIdle();
         }
@@ -330,8 +330,8 @@ class ReindexTest {
         Transaction transaction = db.begin();
         Call<?> commit = db.scheduler.actor("REINDEX").call(() -> {
             db.insert(transaction, 3, 30L);
-            transaction.execute("REINDEX", Cancellation.never(), s -> {
-                s.schema().reindex(db.table(), "I");
+            transaction.execute("REINDEX", Cancellation.never(), statement -> {
+                statement.schema().reindex(db.table(), "I");
                 return 0;
             });
             db.update(transaction, 1, 11L);

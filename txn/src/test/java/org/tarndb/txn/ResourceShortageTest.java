@@ -109,7 +109,7 @@ class ResourceShortageTest {
     }
 
     @Test
-    void synchronousCommitFailsIfItsDecisionDoesNotFit() {
+    void synchronousCommitFailsIfDiskFillsBeforeDecision() {
         ModelQuorum quorum = new ModelQuorum();
         TestDatabase db = open(files, DatabaseOptions.defaults().withQuorum(quorum.quorum()));
         Transaction transaction = db.begin();
@@ -128,7 +128,7 @@ class ResourceShortageTest {
     }
 
     @Test
-    void indexBuildFinishesWhenSpaceReturns() {
+    void indexBuildFinishesAfterSpaceIsFreed() {
         TestDatabase db = TestDatabase.onFiles(
                 1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> name.startsWith("tarn-build"));
         db.load(1, 1);

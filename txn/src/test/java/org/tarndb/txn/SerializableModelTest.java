@@ -150,7 +150,7 @@ class SerializableModelTest {
             for (int i = 0; i < EVENTS; i++) {
                 event();
             }
-            running.forEach(t -> t.transaction.rollback());
+            running.forEach(transaction -> transaction.transaction.rollback());
             assertTrue(commits > 0);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
@@ -219,14 +219,14 @@ class SerializableModelTest {
         }
     }
 
-    private void get(ActiveTransaction t) {
+    private void get(ActiveTransaction active) {
         long a = random.nextInt(KEYS);
-        Row expected = t.seen().get(a);
-        byte[] found = t.transaction.view().table(table()).get(key(a));
+        Row expected = active.seen().get(a);
+        byte[] found = active.transaction.view().table(table()).get(key(a));
         assertEquals(text(expected), found == null ? "none" : text(found), "get " + a);
-        if (!t.own.containsKey(a)) {
+        if (!active.own.containsKey(a)) {
             recordRead(
-                    t,
+                    active,
                     new Read(
                             false,
                             new Position(0, a),
@@ -237,12 +237,12 @@ class SerializableModelTest {
         }
     }
 
-    private static void recordRead(ActiveTransaction t, Read read) {
-        t.reads.add(read);
-        t.history.add(read);
+    private static void recordRead(ActiveTransaction active, Read read) {
+        active.reads.add(read);
+        active.history.add(read);
     }
 
-    private void scan(ActiveTransaction t, boolean byIndex) {
+    private void scan(ActiveTransaction active, boolean byIndex) {
         int bound = byIndex ? VALUES : KEYS;
         long low = random.nextInt(bound);
         long high = low + random.nextInt(bound / 2);
@@ -251,10 +251,10 @@ class SerializableModelTest {
         Position from = byIndex ? new Position(low, 0) : new Position(0, low);
         Position to = byIndex ? new Position(high, KEYS) : new Position(0, high);
         Read request = new Read(byIndex, from, to, descending, limit, List.of());
-        List<Row> expected = run(request, t.seen());
+        List<Row> expected = run(request, active.seen());
         assertEquals(
                 expected.stream().map(SerializableModelTest::text).toList(),
-                scan(t, request, low, high),
+                scan(active, request, low, high),
                 request::toString);
         if (expected.size() == limit) {
             Position last = Position.of(byIndex, expected.get(limit - 1));
@@ -262,7 +262,7 @@ class SerializableModelTest {
             to = descending ? to : last;
         }
         recordRead(
-                t,
+                active,
                 new Read(
                         byIndex,
                         from,
@@ -284,8 +284,8 @@ class SerializableModelTest {
                 .values().stream().limit(read.limit).toList();
     }
 
-    private List<String> scan(ActiveTransaction t, Read request, long low, long high) {
-        TableView view = t.transaction.view().table(table());
+    private List<String> scan(ActiveTransaction active, Read request, long low, long high) {
+        TableView view = active.transaction.view().table(table());
         RowCursor cursor;
         if (request.byIndex) {
             byte[] from = table().indexCodec(index()).encode(low);
@@ -302,18 +302,18 @@ class SerializableModelTest {
     }
 
     /** Inserts, updates or deletes a random row unless another transaction has locked it. */
-    private void write(ActiveTransaction t) {
+    private void write(ActiveTransaction active) {
         long a = random.nextInt(KEYS);
-        if (running.stream().anyMatch(other -> other != t && other.own.containsKey(a))) {
+        if (running.stream().anyMatch(other -> other != active && other.own.containsKey(a))) {
             return;
         }
-        Row old = t.seen().get(a);
-        boolean changedSince = !t.own.containsKey(a) && t.snapshot().get(a) != committed.get(a);
-        if (old != null && !t.own.containsKey(a)) {
-            recordRead(t, new Read(false, new Position(0, a), new Position(0, a), false, 1, List.of(text(old))));
+        Row old = active.seen().get(a);
+        boolean changedSince = !active.own.containsKey(a) && active.snapshot().get(a) != committed.get(a);
+        if (old != null && !active.own.containsKey(a)) {
+            recordRead(active, new Read(false, new Position(0, a), new Position(0, a), false, 1, List.of(text(old))));
         }
         Row row = old != null && random.nextInt(3) == 0 ? null : new Row(a, random.nextInt(VALUES));
-        Runnable statement = () -> t.transaction.execute("write " + a, Cancellation.never(), scope -> {
+        Runnable statement = () -> active.transaction.execute("write " + a, Cancellation.never(), scope -> {
             if (old == null) {
                 scope.rows().insert(table(), encode(Objects.requireNonNull(row)));
                 return true;
@@ -325,12 +325,12 @@ class SerializableModelTest {
         });
         if (changedSince && (old != null || committed.containsKey(a))) {
             assertFails(statement);
-            running.remove(t);
+            running.remove(active);
             return;
         }
         statement.run();
-        t.own.put(a, row);
-        t.history.add(new Write(a, row));
+        active.own.put(a, row);
+        active.history.add(new Write(a, row));
     }
 
     private void assertFails(Runnable action) {
@@ -338,27 +338,27 @@ class SerializableModelTest {
         assertEquals(ErrorCode.SERIALIZATION_FAILURE, e.code(), e::toString);
     }
 
-    private void end(ActiveTransaction t) {
-        running.remove(t);
+    private void end(ActiveTransaction active) {
+        running.remove(active);
         if (random.nextInt(5) == 0) {
-            t.transaction.rollback();
+            active.transaction.rollback();
             return;
         }
-        boolean conflict = !t.own.isEmpty() && t.conflicts();
+        boolean conflict = !active.own.isEmpty() && active.conflicts();
         if (conflict) {
-            assertFails(t.transaction::commit);
+            assertFails(active.transaction::commit);
             return;
         }
-        t.transaction.commit();
+        active.transaction.commit();
         commits++;
-        if (!t.own.isEmpty()) {
-            replay(t);
+        if (!active.own.isEmpty()) {
+            replay(active);
         }
     }
 
     /** Replays the transaction after all earlier commits and checks that its reads return the same results. */
-    private void replay(ActiveTransaction t) {
-        for (Object operation : t.history) {
+    private void replay(ActiveTransaction active) {
+        for (Object operation : active.history) {
             if (operation instanceof Write write) {
                 apply(serial, write.a, write.row);
             } else if (operation instanceof Read read) {
@@ -372,7 +372,7 @@ class SerializableModelTest {
                 fail("unknown operation: " + operation);
             }
         }
-        t.own.forEach((a, row) -> apply(committed, a, row));
+        active.own.forEach((a, row) -> apply(committed, a, row));
     }
 
     private static String text(@Nullable Row row) {

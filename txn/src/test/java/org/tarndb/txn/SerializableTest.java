@@ -129,55 +129,55 @@ class SerializableTest {
     @Test
     void errorNamesRowAndTable() {
         load(false);
-        Transaction t = serializable();
-        view(t).get(db.key(10));
-        db.insert(t, 11, 5L);
+        Transaction transaction = serializable();
+        view(transaction).get(db.key(10));
+        db.insert(transaction, 11, 5L);
         update(10, 7);
-        String message = assertFails(t);
+        String message = assertFails(transaction);
         assertTrue(message.contains("(A) = (10)") && message.contains("table \"T\""), message);
-        assertFalse(t.isActive());
+        assertFalse(transaction.isActive());
     }
 
     @Test
     void lookupOfMissingRowConflictsWithInsert() {
         load(false);
-        Transaction t = serializable();
-        view(t).get(db.key(15));
-        db.insert(t, 11, 5L);
+        Transaction transaction = serializable();
+        view(transaction).get(db.key(15));
+        db.insert(transaction, 11, 5L);
         insert(15, 1);
-        assertFails(t);
+        assertFails(transaction);
     }
 
     @Test
     void indexScanConflictsWithUpdateThatKeepsKey() {
         load(false);
-        Transaction t = serializable();
-        assertEquals(1, count(view(t).scan(index(), entries(3, 3), false)));
-        db.insert(t, 11, 5L);
+        Transaction transaction = serializable();
+        assertEquals(1, count(view(transaction).scan(index(), entries(3, 3), false)));
+        db.insert(transaction, 11, 5L);
         update(30, 3); // Rewrites the row without changing its index entry.
-        assertFails(t);
+        assertFails(transaction);
     }
 
     @Test
     void countConflictsWithAnyInsert() {
         load(false);
-        Transaction t = serializable();
-        assertEquals(10, view(t).count());
-        db.insert(t, 11, 5L);
+        Transaction transaction = serializable();
+        assertEquals(10, view(transaction).count());
+        db.insert(transaction, 11, 5L);
         insert(1000, 1);
-        assertFails(t);
+        assertFails(transaction);
     }
 
     @Test
     void estimatesDoNotCountAsReads() {
         load(false);
-        Transaction t = serializable();
-        view(t).estimate();
-        view(t).estimate(KeyRange.all());
-        view(t).estimate(index(), KeyRange.all());
-        db.insert(t, 11, 5L);
+        Transaction transaction = serializable();
+        view(transaction).estimate();
+        view(transaction).estimate(KeyRange.all());
+        view(transaction).estimate(index(), KeyRange.all());
+        db.insert(transaction, 11, 5L);
         insert(1000, 1);
-        commit(t);
+        commit(transaction);
     }
 
     @ParameterizedTest
@@ -188,11 +188,11 @@ class SerializableTest {
         long outside = descending ? 5 : 85;
         Transaction winner = serializable();
         Transaction loser = serializable();
-        for (Transaction t : new Transaction[] {winner, loser}) {
-            RowCursor cursor = view(t).scan(KeyRange.all(), descending);
+        for (Transaction transaction : new Transaction[] {winner, loser}) {
+            RowCursor cursor = view(transaction).scan(KeyRange.all(), descending);
             assertTrue(cursor.next());
             assertTrue(cursor.next());
-            db.insert(t, t == winner ? 41 : 42, 5L);
+            db.insert(transaction, transaction == winner ? 41 : 42, 5L);
         }
         insert(outside, 1);
         commit(winner);
@@ -203,26 +203,26 @@ class SerializableTest {
     @Test
     void tracksManyOpenScans() {
         load(false);
-        Transaction t = serializable();
-        RowCursor first = view(t).scan(KeyRange.all(), false);
+        Transaction transaction = serializable();
+        RowCursor first = view(transaction).scan(KeyRange.all(), false);
         assertTrue(first.next());
         for (int i = 0; i < 100; i++) {
-            RowCursor cursor = view(t).scan(keys(20, 30), false);
+            RowCursor cursor = view(transaction).scan(keys(20, 30), false);
             assertTrue(cursor.next());
         }
         assertTrue(first.next()); // Continues after the scan's range was merged into the read set.
-        db.insert(t, 41, 5L);
+        db.insert(transaction, 41, 5L);
         insert(5, 1);
-        assertFails(t);
+        assertFails(transaction);
     }
 
     @Test
     void readingOwnWritesDoesNotConflict() {
         load(false);
-        Transaction t = serializable();
-        db.insert(t, 11, 5L);
-        view(t).get(db.key(11));
-        commit(t);
+        Transaction transaction = serializable();
+        db.insert(transaction, 11, 5L);
+        view(transaction).get(db.key(11));
+        commit(transaction);
         assertEquals(5L, db.rows().get(11L));
     }
 
@@ -231,26 +231,26 @@ class SerializableTest {
     @Test
     void disjointRangesDoNotConflict() {
         load(false);
-        Transaction t = serializable();
-        count(view(t).scan(keys(0, 20), false));
-        count(view(t).scan(index(), entries(0, 2), false));
-        db.insert(t, 21, 5L);
+        Transaction transaction = serializable();
+        count(view(transaction).scan(keys(0, 20), false));
+        count(view(transaction).scan(index(), entries(0, 2), false));
+        db.insert(transaction, 21, 5L);
         insert(25, 3);
         update(90, 8);
-        commit(t);
+        commit(transaction);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void transactionWithoutWritesNeverFails(boolean readOnly) {
         load(false);
-        Transaction t = db.database.begin(IsolationLevel.SERIALIZABLE, readOnly);
-        view(t).get(db.key(10));
-        assertEquals(10, view(t).count());
+        Transaction transaction = db.database.begin(IsolationLevel.SERIALIZABLE, readOnly);
+        view(transaction).get(db.key(10));
+        assertEquals(10, view(transaction).count());
         update(10, 7);
         insert(11, 7);
-        assertEquals(10, view(t).count());
-        commit(t);
+        assertEquals(10, view(transaction).count());
+        commit(transaction);
     }
 
     @ParameterizedTest
@@ -275,7 +275,7 @@ class SerializableTest {
 
     // Large read and write sets
 
-    private void changeMany(long from) {
+    private void insertMany(long from) {
         execute(scope -> {
             for (long i = 0; i < MANY; i++) {
                 scope.rows().insert(db.table(), db.row(from + i, 100 + i));
@@ -287,13 +287,13 @@ class SerializableTest {
     @Test
     void manyChangesElsewhereDoNotConflict() {
         load(false);
-        Transaction t = serializable();
-        view(t).get(db.key(10));
-        count(view(t).scan(keys(20, 50), false));
-        count(view(t).scan(index(), entries(3, 5), false));
-        db.insert(t, 11, 50L);
-        changeMany(1000);
-        commit(t);
+        Transaction transaction = serializable();
+        view(transaction).get(db.key(10));
+        count(view(transaction).scan(keys(20, 50), false));
+        count(view(transaction).scan(index(), entries(3, 5), false));
+        db.insert(transaction, 11, 50L);
+        insertMany(1000);
+        commit(transaction);
     }
 
     @ParameterizedTest
@@ -301,21 +301,21 @@ class SerializableTest {
     void oneOfManyChangesConflicts(int read) {
         load(false);
         db.load(5000, 77);
-        Transaction t = serializable();
+        Transaction transaction = serializable();
         switch (read) {
-            case 0 -> view(t).get(db.key(1500));
-            case 1 -> count(view(t).scan(keys(1990, 3000), false));
-            case 2 -> count(view(t).scan(index(), entries(150, 151), false));
-            default -> count(view(t).scan(index(), entries(77, 77), false));
+            case 0 -> view(transaction).get(db.key(1500));
+            case 1 -> count(view(transaction).scan(keys(1990, 3000), false));
+            case 2 -> count(view(transaction).scan(index(), entries(150, 151), false));
+            default -> count(view(transaction).scan(index(), entries(77, 77), false));
         }
-        db.insert(t, 11, 50L);
-        changeMany(1000);
+        db.insert(transaction, 11, 50L);
+        insertMany(1000);
         update(5000, 77);
         if (read < 3) {
-            String message = assertFails(t);
+            String message = assertFails(transaction);
             assertTrue(message.contains("table \"T\""), message);
         } else {
-            assertTrue(assertFails(t).contains("(B) = (77)"), "the row changed, its entry did not");
+            assertTrue(assertFails(transaction).contains("(B) = (77)"), "the row changed, its entry did not");
         }
     }
 
@@ -323,20 +323,20 @@ class SerializableTest {
     @ValueSource(booleans = {false, true})
     void validatesLargeTransaction(boolean conflict) {
         load(false);
-        Transaction t = serializable();
-        count(view(t).scan(keys(0, 50), false));
-        t.execute("many", Cancellation.never(), scope -> {
+        Transaction transaction = serializable();
+        count(view(transaction).scan(keys(0, 50), false));
+        transaction.execute("many", Cancellation.never(), scope -> {
             for (long i = 0; i < MANY; i++) {
                 scope.rows().insert(db.table(), db.row(5000 + i, i));
             }
             return 0;
         });
-        changeMany(1000);
+        insertMany(1000);
         if (conflict) {
             insert(7, 7);
-            assertFails(t);
+            assertFails(transaction);
         } else {
-            commit(t);
+            commit(transaction);
             assertEquals(10 + 2 * MANY, db.rows().size());
         }
     }
@@ -344,14 +344,14 @@ class SerializableTest {
     @Test
     void validatesLargeReadSet() {
         load(false);
-        changeMany(1000);
-        Transaction t = serializable();
+        insertMany(1000);
+        Transaction transaction = serializable();
         for (long i = 1000; i < 1000 + MANY; i += 2) {
-            view(t).get(db.key(i));
+            view(transaction).get(db.key(i));
         }
-        db.insert(t, 11, 50L);
+        db.insert(transaction, 11, 50L);
         update(1500, 3);
-        assertFails(t);
+        assertFails(transaction);
     }
 
     // Schema changes
@@ -360,18 +360,18 @@ class SerializableTest {
     @ValueSource(booleans = {false, true})
     void droppedIndexConflictsOnlyIfTableChanged(boolean rowChanged) {
         load(false);
-        Transaction t = serializable();
-        count(view(t).scan(index(), entries(3, 3), false));
+        Transaction transaction = serializable();
+        count(view(transaction).scan(index(), entries(3, 3), false));
         execute(scope -> {
             scope.schema().dropIndex(INDEX);
             return 0;
         });
-        db.insert(t, 11, 50L);
+        db.insert(transaction, 11, 50L);
         if (rowChanged) {
             update(90, 50); // Without the index, any changed row counts as a conflict.
-            assertFails(t);
+            assertFails(transaction);
         } else {
-            commit(t);
+            commit(transaction);
         }
     }
 
@@ -393,26 +393,26 @@ class SerializableTest {
             scope.rows().insert(other, db.row(-1, 1L)); // The old encoding of -1 sorts before the new one.
             return 0;
         });
-        Transaction t = serializable();
-        t.view().table(other).get(db.key(-1));
-        db.insert(t, 11, 50L);
+        Transaction transaction = serializable();
+        transaction.view().table(other).get(db.key(-1));
+        db.insert(transaction, 11, 50L);
         execute(scope ->
                 scope.schema().alterTable(other, new TableAlteration.ChangeType(0, SqlType.BIGINT, ZoneOffset.UTC)));
-        assertTrue(assertFails(t).contains("table \"U\""));
+        assertTrue(assertFails(transaction).contains("table \"U\""));
     }
 
     @Test
     void readConflictsWithDropTable() {
         load(false);
         TableDef other = createOther();
-        Transaction t = serializable();
-        t.view().table(other).get(db.key(1));
-        db.insert(t, 11, 50L);
+        Transaction transaction = serializable();
+        transaction.view().table(other).get(db.key(1));
+        db.insert(transaction, 11, 50L);
         execute(scope -> {
             scope.schema().dropTable(other);
             return 0;
         });
-        assertTrue(assertFails(t).contains("Table \"U\""));
+        assertTrue(assertFails(transaction).contains("Table \"U\""));
     }
 
     // Duplicate keys
@@ -424,13 +424,13 @@ class SerializableTest {
         long lastKey = 200;
         for (IsolationLevel level : IsolationLevel.values()) {
             long key = ++lastKey;
-            Transaction t = db.database.begin(level, false);
-            view(t).get(db.key(0));
+            Transaction transaction = db.database.begin(level, false);
+            view(transaction).get(db.key(0));
             insert(key, key);
             assertFails(
                     level == IsolationLevel.SERIALIZABLE ? ErrorCode.SERIALIZATION_FAILURE : ErrorCode.UNIQUE_VIOLATION,
-                    () -> db.insert(t, primary ? key : 300, primary ? 300 : key));
-            t.rollback();
+                    () -> db.insert(transaction, primary ? key : 300, primary ? 300 : key));
+            transaction.rollback();
         }
     }
 }

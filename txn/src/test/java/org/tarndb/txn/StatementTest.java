@@ -69,8 +69,8 @@ class StatementTest {
     }
 
     /** Updates all rows in primary key order in a single statement and returns the row count. */
-    private int updateAll(Transaction t, LongUnaryOperator newA, LongUnaryOperator newB) {
-        return run(t, statement -> {
+    private int updateAll(Transaction transaction, LongUnaryOperator newA, LongUnaryOperator newB) {
+        return run(transaction, statement -> {
             RowCursor rows = statement.view().table(db.table()).scan(KeyRange.all(), false);
             int count = 0;
             while (rows.next()) {
@@ -88,66 +88,66 @@ class StatementTest {
     @Test
     void failureAtLastRowUndoesWholeStatement() {
         db.load(5, 50);
-        Transaction t = db.begin();
-        db.insert(t, 1, 10L);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 1, 10L);
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
-                () -> run(t, statement -> {
+                () -> run(transaction, statement -> {
                     for (long a = 2; a <= 5; a++) {
                         statement.rows().insert(db.table(), db.row(a, a));
                     }
                     return 0;
                 }));
-        commit(t);
+        commit(transaction);
         assertEquals(Map.of(1L, 10L, 5L, 50L), db.rows());
     }
 
     @Test
     void rejectsDuplicateKeyWithinStatement() {
-        Transaction t = db.begin();
+        Transaction transaction = db.begin();
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
-                () -> run(t, statement -> {
+                () -> run(transaction, statement -> {
                     statement.rows().insert(db.table(), db.row(1, 1L));
                     statement.rows().insert(db.table(), db.row(1, 2L));
                     return 0;
                 }));
-        assertFalse(t.hasChanges());
-        t.rollback();
+        assertFalse(transaction.hasChanges());
+        transaction.rollback();
     }
 
     @Test
     void checksUniqueIndexAtEndOfStatement() {
         db.load(1, 1, 2, 2, 3, 3);
         createUniqueIndex();
-        Transaction t = db.begin();
-        assertEquals(3, updateAll(t, a -> a, b -> b + 1));
-        assertEquals(3, updateAll(t, a -> a, b -> 6 - b));
-        commit(t);
+        Transaction transaction = db.begin();
+        assertEquals(3, updateAll(transaction, a -> a, b -> b + 1));
+        assertEquals(3, updateAll(transaction, a -> a, b -> 6 - b));
+        commit(transaction);
         assertEquals(Map.of(1L, 4L, 2L, 3L, 3L, 2L), db.rows());
         assertEquals(Set.of("(4, 1)", "(3, 2)", "(2, 3)"), db.entries("I"));
     }
 
     @Test
-    void uniqueViolationInOneStatementNamesIndexKeyAndRow() {
+    void uniqueViolationWithinStatementNamesIndexAndKey() {
         db.load(1, 1, 2, 2);
         createUniqueIndex();
-        Transaction t = db.begin();
-        TarnException e = assertFails(ErrorCode.UNIQUE_VIOLATION, () -> updateAll(t, a -> a, b -> 7));
+        Transaction transaction = db.begin();
+        TarnException e = assertFails(ErrorCode.UNIQUE_VIOLATION, () -> updateAll(transaction, a -> a, b -> 7));
         String message = e.getMessage();
         assertNotNull(message);
         assertTrue(message.contains("index \"I\"") && message.contains("(B) = (7)"), message);
-        assertFalse(t.hasChanges());
-        t.rollback();
+        assertFalse(transaction.hasChanges());
+        transaction.rollback();
     }
 
     @Test
-    void primaryKeysAreShiftedByOneStatement() {
+    void shiftsPrimaryKeysInOneStatement() {
         db.load(1, 10, 2, 20, 3, 30);
         createUniqueIndex();
-        Transaction t = db.begin();
-        assertEquals(3, updateAll(t, a -> a + 1, b -> b));
-        commit(t);
+        Transaction transaction = db.begin();
+        assertEquals(3, updateAll(transaction, a -> a + 1, b -> b));
+        commit(transaction);
         assertEquals(Map.of(2L, 10L, 3L, 20L, 4L, 30L), db.rows());
         assertEquals(Set.of("(10, 2)", "(20, 3)", "(30, 4)"), db.entries("I"));
         Transaction clash = db.begin();
@@ -158,8 +158,8 @@ class StatementTest {
     @Test
     void statementDoesNotChangeARowTwice() {
         db.load(1, 10);
-        Transaction t = db.begin();
-        run(t, statement -> {
+        Transaction transaction = db.begin();
+        run(transaction, statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
             assertNotNull(old);
             assertTrue(statement.rows().update(db.table(), db.key(1), old, db.row(1, 11L)));
@@ -167,7 +167,7 @@ class StatementTest {
             assertFalse(statement.rows().delete(db.table(), db.key(1), old));
             return 0;
         });
-        commit(t);
+        commit(transaction);
         assertEquals(Map.of(1L, 11L), db.rows());
     }
 
@@ -175,19 +175,19 @@ class StatementTest {
     void rollbackToSavepointFreesUniqueKeysButKeepsLocks() {
         db.load(1, 1);
         createUniqueIndex();
-        Transaction t = db.begin();
-        Savepoint savepoint = t.savepoint();
-        db.insert(t, 2, 2L);
-        db.delete(t, 1);
-        t.rollbackTo(savepoint);
-        assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(t, 3, 1L));
-        db.insert(t, 3, 2L);
-        t.rollbackTo(savepoint);
-        db.insert(t, 2, 2L);
+        Transaction transaction = db.begin();
+        Savepoint savepoint = transaction.savepoint();
+        db.insert(transaction, 2, 2L);
+        db.delete(transaction, 1);
+        transaction.rollbackTo(savepoint);
+        assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(transaction, 3, 1L));
+        db.insert(transaction, 3, 2L);
+        transaction.rollbackTo(savepoint);
+        db.insert(transaction, 2, 2L);
         Transaction other = db.begin();
         Call<?> blockedInsert = db.scheduler.actor("other").call(() -> db.insert(other, 9, 2L));
         assertTrue(blockedInsert.isBlocked(), "the key's lock is held");
-        commit(t);
+        commit(transaction);
         assertEquals(
                 ErrorCode.UNIQUE_VIOLATION,
                 blockedInsert.failure(TarnException.class).code());
@@ -217,17 +217,17 @@ class StatementTest {
 
     @Test
     void readOnlyTransactionRejectsWrites() {
-        Transaction t = db.database.begin(IsolationLevel.READ_COMMITTED, true);
-        assertFails(ErrorCode.READ_ONLY_TRANSACTION, () -> db.insert(t, 1, 1L));
-        t.commit();
-        assertFails(ErrorCode.NO_ACTIVE_TRANSACTION, t::commit);
+        Transaction transaction = db.database.begin(IsolationLevel.READ_COMMITTED, true);
+        assertFails(ErrorCode.READ_ONLY_TRANSACTION, () -> db.insert(transaction, 1, 1L));
+        transaction.commit();
+        assertFails(ErrorCode.NO_ACTIVE_TRANSACTION, transaction::commit);
     }
 
     // DDL
 
-    private static TableDef createTable(Transaction t, TableName name, List<Integer> primaryKey) {
+    private static TableDef createTable(Transaction transaction, TableName name, List<Integer> primaryKey) {
         return run(
-                t,
+                transaction,
                 statement -> statement
                         .schema()
                         .createTable(new TableSpec(
@@ -240,21 +240,21 @@ class StatementTest {
 
     @Test
     void tableWithoutPrimaryKeyKeepsIdenticalRows() {
-        Transaction t = db.begin();
-        TableDef table = createTable(t, U, List.of());
+        Transaction transaction = db.begin();
+        TableDef table = createTable(transaction, U, List.of());
         byte[] row = table.layout().encode(new Object[] {7L});
-        run(t, statement -> {
+        run(transaction, statement -> {
             statement.rows().insert(table, row);
             statement.rows().insert(table, row);
             return 0;
         });
-        Savepoint savepoint = t.savepoint();
-        run(t, statement -> {
+        Savepoint savepoint = transaction.savepoint();
+        run(transaction, statement -> {
             statement.rows().insert(table, row);
             return 0;
         });
-        t.rollbackTo(savepoint);
-        commit(t);
+        transaction.rollbackTo(savepoint);
+        commit(transaction);
         Transaction second = db.begin();
         run(second, statement -> {
             statement.rows().insert(table, row);
@@ -266,15 +266,15 @@ class StatementTest {
 
     @Test
     void schemaChangesAreUndoneByRollback() {
-        Transaction t = db.begin();
-        createTable(t, U, List.of(0));
-        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
-        run(t, statement -> {
+        Transaction transaction = db.begin();
+        createTable(transaction, U, List.of(0));
+        run(transaction, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        run(transaction, statement -> {
             statement.schema().createSchema("S");
             return 0;
         });
-        assertNotNull(t.view().catalog().table(U));
-        t.rollback();
+        assertNotNull(transaction.view().catalog().table(U));
+        transaction.rollback();
         assertFalse(db.indexExists("I"));
         Transaction again = db.begin();
         createTable(again, U, List.of(0));
@@ -340,39 +340,40 @@ class StatementTest {
     @Test
     void createIndexIncludesOwnChanges() {
         db.load(1, 1, 2, 2);
-        Transaction t = db.begin();
-        db.update(t, 1, 10L);
-        db.insert(t, 3, 3L);
-        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
-        db.delete(t, 2);
-        db.insert(t, 4, 2L);
-        assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(t, 5, 10L));
-        commit(t);
+        Transaction transaction = db.begin();
+        db.update(transaction, 1, 10L);
+        db.insert(transaction, 3, 3L);
+        run(transaction, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        db.delete(transaction, 2);
+        db.insert(transaction, 4, 2L);
+        assertFails(ErrorCode.UNIQUE_VIOLATION, () -> db.insert(transaction, 5, 10L));
+        commit(transaction);
         assertEquals(Set.of("(10, 1)", "(3, 3)", "(2, 4)"), db.entries("I"));
     }
 
     @Test
     void createUniqueIndexDetectsOwnDuplicates() {
         db.load(1, 1, 2, 2);
-        Transaction t = db.begin();
-        db.insert(t, 3, 1L);
+        Transaction transaction = db.begin();
+        db.insert(transaction, 3, 1L);
         assertFails(
                 ErrorCode.UNIQUE_VIOLATION,
                 () -> run(
-                        t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
-        db.update(t, 1, 9L);
-        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
-        commit(t);
+                        transaction,
+                        statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+        db.update(transaction, 1, 9L);
+        run(transaction, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        commit(transaction);
         assertEquals(Set.of("(9, 1)", "(2, 2)", "(1, 3)"), db.entries("I"));
     }
 
     @Test
     void createUniqueIndexIgnoresDuplicateDeletedInSameTransaction() {
         db.load(1, 7, 2, 7);
-        Transaction t = db.begin();
-        db.delete(t, 2);
-        run(t, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
-        commit(t);
+        Transaction transaction = db.begin();
+        db.delete(transaction, 2);
+        run(transaction, statement -> statement.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        commit(transaction);
         assertEquals(Set.of("(7, 1)"), db.entries("I"));
     }
 

@@ -40,126 +40,127 @@ class TarantoolScenariosTest {
         return pairs;
     }
 
-    private static Writer replaceAll(BuildFixture s, int from, int to) {
-        Writer t = s.writer();
+    private static Writer updateRange(BuildFixture fixture, int from, int to) {
+        Writer writer = fixture.writer();
         for (long a = from; a <= to; a++) {
-            t.update(a, a + 100);
+            writer.update(a, a + 100);
         }
-        return t;
+        return writer;
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void issue10930BuildStartsOnPreparedRowsThatRollBack(boolean unique) {
-        try (BuildFixture s = new BuildFixture(tenRows())) {
-            Writer t = replaceAll(s, 1, 10).prepare();
-            s.start(unique);
-            s.runSteps(10);
-            t.failJournalWrite();
-            s.finishSuccessfully();
-            s.assertRows(tenRowsAsObjects());
+        try (BuildFixture fixture = new BuildFixture(tenRows())) {
+            Writer writer = updateRange(fixture, 1, 10).prepare();
+            fixture.start(unique);
+            fixture.runSteps(10);
+            writer.failJournalWrite();
+            fixture.finishSuccessfully();
+            fixture.assertRows(tenRowsAsObjects());
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void issue10931BuildScansPreparedRowsThatRollBack(boolean unique) {
-        try (BuildFixture s = new BuildFixture(tenRows())) {
-            s.start(unique);
-            s.runSteps(1);
-            Writer t = replaceAll(s, 3, 9).prepare();
-            s.runSteps(8);
-            t.failJournalWrite();
-            s.finishSuccessfully();
-            s.assertRows(tenRowsAsObjects());
+        try (BuildFixture fixture = new BuildFixture(tenRows())) {
+            fixture.start(unique);
+            fixture.runSteps(1);
+            Writer writer = updateRange(fixture, 3, 9).prepare();
+            fixture.runSteps(8);
+            writer.failJournalWrite();
+            fixture.finishSuccessfully();
+            fixture.assertRows(tenRowsAsObjects());
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void issue10929BuildStartsWhileATransactionWaitsForItsQuorum(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            Writer t = s.writer().insert(2, 2L).prepare();
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            Writer writer = fixture.writer().insert(2, 2L).prepare();
+            fixture.start(true);
             if (confirmed) {
-                t.confirm();
+                writer.confirm();
             } else {
-                t.failJournalWrite();
+                writer.failJournalWrite();
             }
-            s.finishSuccessfully();
-            assertEquals(confirmed, s.db.entries("I").contains("(2, 2)"));
+            fixture.finishSuccessfully();
+            assertEquals(confirmed, fixture.db.entries("I").contains("(2, 2)"));
         }
     }
 
     @Test
     void issue11119IncludesAllQueuedCommits() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            Writer t1 = s.writer().insert(2, 2L).prepare();
-            Writer t2 = s.writer().insert(3, 3L).prepare();
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            Writer t1 = fixture.writer().insert(2, 2L).prepare();
+            Writer t2 = fixture.writer().insert(3, 3L).prepare();
+            fixture.start(true);
             t1.confirm();
             assertFalse(t2.isDecided());
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2, 3, 3);
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2, 3, 3);
         }
     }
 
     @Test
     void issue12261PreparedRowsSurviveAnyDdl() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer t = s.writer().insert(0, 4L).prepare();
-            Writer ddl = s.writer();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer writer = fixture.writer().insert(0, 4L).prepare();
+            Writer ddl = fixture.writer();
             ddl.submit(() -> ddl.transaction.execute("CREATE SCHEMA X", Cancellation.never(), statement -> {
                         statement.schema().createSchema("X");
                         return 0;
                     }))
                     .result();
             ddl.rollback();
-            s.start(true);
-            s.runSteps(3);
-            t.failJournalWrite();
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2);
+            fixture.start(true);
+            fixture.runSteps(3);
+            writer.failJournalWrite();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2);
         }
     }
 
     @Test
     void issue12261DependentWritersFailAfterRollback() {
-        try (BuildFixture s = new BuildFixture(1, 1)) {
-            Writer t = s.writer().insert(0, 4L).prepare();
-            s.start(true);
-            s.runSteps(1);
-            Writer inserting = s.writer();
-            Call<?> waiting = inserting.submit(() -> s.db.insert(inserting.transaction, 0, 6L));
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            Writer writer = fixture.writer().insert(0, 4L).prepare();
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer inserting = fixture.writer();
+            Call<?> waiting = inserting.submit(() -> fixture.db.insert(inserting.transaction, 0, 6L));
             assertTrue(waiting.isBlocked(), "the outcome of {0, 4} decides whether {0, 6} is a duplicate");
-            Writer unrelated = s.writer().update(1, 7L);
-            t.failJournalWrite();
+            Writer unrelated = fixture.writer().update(1, 7L);
+            writer.failJournalWrite();
             waiting.result();
             inserting.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
             unrelated.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
-            s.finishSuccessfully();
-            s.assertRows(1, 1);
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1);
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void issue12284BuildWaitsForAPreparedDuplicate(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(1);
-            Writer t = s.writer().insert(3, 2L).prepare();
-            s.step(PREPARED);
-            s.step(WAIT);
-            s.runBuild();
-            assertEquals(BuildPhase.WAITING_FOR_DUPLICATE, s.build().status().phase());
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().insert(3, 2L).prepare();
+            fixture.step(PREPARED);
+            fixture.step(WAIT);
+            fixture.runBuild();
+            assertEquals(
+                    BuildPhase.WAITING_FOR_DUPLICATE, fixture.build().status().phase());
             if (confirmed) {
-                t.confirm();
-                s.finishWithDuplicate(2);
-                s.assertRows(1, 1, 2, 2, 3, 2);
+                writer.confirm();
+                fixture.finishWithDuplicate(2);
+                fixture.assertRows(1, 1, 2, 2, 3, 2);
             } else {
-                t.failJournalWrite();
-                s.finishSuccessfully();
+                writer.failJournalWrite();
+                fixture.finishSuccessfully();
             }
         }
     }
@@ -167,19 +168,19 @@ class TarantoolScenariosTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void unconfirmedRepairDecidesBuildOutcome(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 2)) {
-            s.start(true);
-            s.runSteps(1);
-            Writer t = s.writer().update(3, 3L).prepare();
-            s.runSteps(2);
-            s.step(COMPLETE);
-            s.activate();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 2)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().update(3, 3L).prepare();
+            fixture.runSteps(2);
+            fixture.step(COMPLETE);
+            fixture.activate();
             if (confirmed) {
-                t.confirm();
-                s.finishSuccessfully();
+                writer.confirm();
+                fixture.finishSuccessfully();
             } else {
-                t.failJournalWrite();
-                s.finishWithDuplicate(2);
+                writer.failJournalWrite();
+                fixture.finishWithDuplicate(2);
             }
         }
     }
@@ -188,17 +189,17 @@ class TarantoolScenariosTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void rejectsConcurrentDuplicateAtStatement(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 3, 3, 5, 4)) {
-            s.start(true);
-            s.runSteps(steps);
-            Writer t1 = s.writer().insert(4, 5L).prepare();
-            Writer t2 = s.writer();
-            Call<?> second = t2.submit(() -> s.db.insert(t2.transaction, 2, 5L));
+        try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3, 5, 4)) {
+            fixture.start(true);
+            fixture.runSteps(steps);
+            Writer t1 = fixture.writer().insert(4, 5L).prepare();
+            Writer t2 = fixture.writer();
+            Call<?> second = t2.submit(() -> fixture.db.insert(t2.transaction, 2, 5L));
             assertTrue(second.isBlocked(), "must wait for the prepared row with the same key");
             t1.confirm();
             assertEquals(ErrorCode.UNIQUE_VIOLATION, failure(second));
             t2.rollback();
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 
@@ -206,40 +207,40 @@ class TarantoolScenariosTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void rejectsConcurrentDuplicateAtPrepare(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 3, 3, 5, 4)) {
-            Writer t1 = s.writer().insert(4, 5L);
-            Writer t2 = s.writer().insert(2, 5L);
-            s.start(true);
-            s.runSteps(steps);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3, 5, 4)) {
+            Writer t1 = fixture.writer().insert(4, 5L);
+            Writer t2 = fixture.writer().insert(2, 5L);
+            fixture.start(true);
+            fixture.runSteps(steps);
             t1.prepare();
             t2.assertPrepareFails(ErrorCode.UNIQUE_VIOLATION);
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 
     @Test
     void issue12319IndexesRowAfterItsUpdateRollsBack() {
-        try (BuildFixture s = new BuildFixture(tenRows())) {
-            s.start(false);
-            s.runSteps(1);
-            Writer t = s.writer().update(2, 100L).prepare();
-            t.failJournalWrite();
-            s.runSteps(9);
-            s.finishSuccessfully();
-            s.assertRows(tenRowsAsObjects());
-            assertTrue(s.db.entries("I").contains("(2, 2)"));
+        try (BuildFixture fixture = new BuildFixture(tenRows())) {
+            fixture.start(false);
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().update(2, 100L).prepare();
+            writer.failJournalWrite();
+            fixture.runSteps(9);
+            fixture.finishSuccessfully();
+            fixture.assertRows(tenRowsAsObjects());
+            assertTrue(fixture.db.entries("I").contains("(2, 2)"));
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 7, 10})
-    void issue10170SmallTransactionCommitsAnywhere(int steps) {
-        try (BuildFixture s = new BuildFixture(tenRows())) {
-            s.start(true);
-            s.runSteps(steps);
-            s.writer().update(4, 40L).prepare().confirm();
-            s.writer().insert(11, 11L).prepare().confirm();
-            s.finishSuccessfully();
+    void issue10170SmallTransactionCommitsAtAnyCursorPosition(int steps) {
+        try (BuildFixture fixture = new BuildFixture(tenRows())) {
+            fixture.start(true);
+            fixture.runSteps(steps);
+            fixture.writer().update(4, 40L).prepare().confirm();
+            fixture.writer().insert(11, 11L).prepare().confirm();
+            fixture.finishSuccessfully();
         }
     }
 
@@ -248,20 +249,20 @@ class TarantoolScenariosTest {
     void issue5958IgnoresRolledBackWriter(boolean unique) {
         for (int steps = 0; steps <= 3; steps++) {
             for (boolean fullRollback : new boolean[] {true, false}) {
-                try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-                    s.start(unique);
-                    s.runSteps(steps);
-                    Writer t = s.writer();
-                    Savepoint savepoint = t.transaction.savepoint();
-                    t.insert(0, 10L).update(1, 11L).delete(2);
+                try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+                    fixture.start(unique);
+                    fixture.runSteps(steps);
+                    Writer writer = fixture.writer();
+                    Savepoint savepoint = writer.transaction.savepoint();
+                    writer.insert(0, 10L).update(1, 11L).delete(2);
                     if (fullRollback) {
-                        t.rollback();
+                        writer.rollback();
                     } else {
-                        t.transaction.rollbackTo(savepoint);
-                        t.actor.call(t.transaction::commit).result();
+                        writer.transaction.rollbackTo(savepoint);
+                        writer.actor.call(writer.transaction::commit).result();
                     }
-                    s.finishSuccessfully();
-                    s.assertRows(1, 1, 2, 2, 3, 3);
+                    fixture.finishSuccessfully();
+                    fixture.assertRows(1, 1, 2, 2, 3, 3);
                 }
             }
         }
@@ -269,62 +270,62 @@ class TarantoolScenariosTest {
 
     @Test
     void issue10620WriterRollsBackAfterBuildEnds() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            s.runSteps(2);
-            Writer t = s.writer().update(1, 10L).prepare();
-            assertEquals(PREPARED, s.activate());
-            t.failJournalWrite();
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            fixture.runSteps(2);
+            Writer writer = fixture.writer().update(1, 10L).prepare();
+            assertEquals(PREPARED, fixture.activate());
+            writer.failJournalWrite();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2);
         }
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer t = s.writer().update(1, 10L);
-            s.start(true);
-            s.finishSuccessfully();
-            t.rollback();
-            s.assertRows(1, 1, 2, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer writer = fixture.writer().update(1, 10L);
+            fixture.start(true);
+            fixture.finishSuccessfully();
+            writer.rollback();
+            fixture.assertRows(1, 1, 2, 2);
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void issue3458IncludesWritesFromBeforeRegistration(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 3, 3)) {
-            Writer t = s.writer().insert(2, 2L).update(1, 10L).delete(3);
-            s.start(true);
-            s.runSteps(steps);
-            t.prepare().confirm();
-            s.finishSuccessfully();
-            s.assertRows(1, 10, 2, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 3, 3)) {
+            Writer writer = fixture.writer().insert(2, 2L).update(1, 10L).delete(3);
+            fixture.start(true);
+            fixture.runSteps(steps);
+            writer.prepare().confirm();
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 10, 2, 2);
         }
     }
 
     @Test
     void issue3578UpdatesWithTheSameKeyAreNeverADuplicate() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+            fixture.start(true);
             for (int i = 0; i < 4; i++) {
-                s.writer().update(2, 2L).prepare();
-                Writer again = s.writer().update(2, 2L);
+                fixture.writer().update(2, 2L).prepare();
+                Writer again = fixture.writer().update(2, 2L);
                 if (i < 3) {
-                    s.step(PREPARED);
+                    fixture.step(PREPARED);
                 }
                 again.prepare();
             }
-            s.finishSuccessfully();
+            fixture.finishSuccessfully();
         }
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void issue6045IndexesReinsertedRowOnce(int steps) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 3)) {
-            s.start(true);
-            s.runSteps(steps);
-            Writer t = s.writer().delete(2).insert(2, 2L).prepare();
-            t.confirm();
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 3)) {
+            fixture.start(true);
+            fixture.runSteps(steps);
+            Writer writer = fixture.writer().delete(2).insert(2, 2L).prepare();
+            writer.confirm();
+            fixture.finishSuccessfully();
         }
     }
 
@@ -332,16 +333,16 @@ class TarantoolScenariosTest {
     @ParameterizedTest
     @CsvSource({"-1, false", "-1, true", "0, false", "0, true", "1, false", "1, true", "2, false", "2, true"})
     void issue11660KeyReuseFailsWhenDeleteRollsBack(int steps, boolean prepared) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
             if (steps < 0) {
-                s.finishSuccessfully();
+                fixture.finishSuccessfully();
             } else {
-                s.runSteps(steps);
+                fixture.runSteps(steps);
             }
-            Writer t1 = s.writer().delete(2).prepare();
-            Writer t2 = s.writer().insert(3, 2L);
-            Writer later = s.writer().update(1, 20L);
+            Writer t1 = fixture.writer().delete(2).prepare();
+            Writer t2 = fixture.writer().insert(3, 2L);
+            Writer later = fixture.writer().update(1, 20L);
             if (prepared) {
                 t2.prepare();
             }
@@ -352,20 +353,20 @@ class TarantoolScenariosTest {
                 t2.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
             }
             later.assertPrepareFails(ErrorCode.DEPENDENCY_ROLLED_BACK);
-            s.finishSuccessfully();
-            s.assertRows(1, 1, 2, 2);
+            fixture.finishSuccessfully();
+            fixture.assertRows(1, 1, 2, 2);
         }
     }
 
     @Test
     void retriesRolledBackSteps() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            s.start(true);
-            Writer t = s.writer().insert(3, 3L).prepare();
-            s.runSteps(3);
-            t.failJournalWrite();
-            s.runSteps(2);
-            s.finishSuccessfully();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            fixture.start(true);
+            Writer writer = fixture.writer().insert(3, 3L).prepare();
+            fixture.runSteps(3);
+            writer.failJournalWrite();
+            fixture.runSteps(2);
+            fixture.finishSuccessfully();
         }
     }
 

@@ -45,20 +45,20 @@ class UncomputableKeysTest {
         }
     }
 
-    private static void assertBuildFails(BuildFixture s, int a) {
-        s.finishWith(BuildPhase.FAILED);
-        String error = s.build().status().error();
+    private static void assertBuildFails(BuildFixture fixture, int a) {
+        fixture.finishWith(BuildPhase.FAILED);
+        String error = fixture.build().status().error();
         assertNotNull(error);
         assertTrue(
                 error.contains("index \"I\"")
                         && error.contains("(A) = (" + a + ")")
                         && error.contains("division by zero"),
                 "names index, row and cause: " + error);
-        assertFalse(s.db.indexExists(BuildFixture.INDEX.name()));
+        assertFalse(fixture.db.indexExists(BuildFixture.INDEX.name()));
     }
 
-    private static void assertRejected(BuildFixture s, Writer w, Runnable statement) {
-        TarnException error = w.submit(statement).failure(TarnException.class);
+    private static void assertRejected(BuildFixture fixture, Writer writer, Runnable statement) {
+        TarnException error = writer.submit(statement).failure(TarnException.class);
         assertEquals(ErrorCode.DIVISION_BY_ZERO, error.code());
         String message = String.valueOf(error.getMessage());
         assertTrue(
@@ -69,55 +69,57 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void confirmedInvalidRowFailsBuild(Kind kind) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2, 3, 0)) {
-            s.start(kind.spec());
-            s.runSteps(2);
-            s.step(UNCOMPUTABLE_KEY);
-            assertBuildFails(s, 3);
-            s.assertRows(1, 1, 2, 2, 3, 0);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2, 3, 0)) {
+            fixture.start(kind.spec());
+            fixture.runSteps(2);
+            fixture.step(UNCOMPUTABLE_KEY);
+            assertBuildFails(fixture, 3);
+            fixture.assertRows(1, 1, 2, 2, 3, 0);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
     void ignoresRowRepairedBeforeScan(Kind kind) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 0, 3, 0)) {
-            s.start(kind.spec());
-            s.runSteps(1);
-            s.writer().update(2, 5L).delete(3).prepare().confirm();
-            s.finishWith(BuildPhase.DONE);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 0, 3, 0)) {
+            fixture.start(kind.spec());
+            fixture.runSteps(1);
+            fixture.writer().update(2, 5L).delete(3).prepare().confirm();
+            fixture.finishWith(BuildPhase.DONE);
             assertEquals(
                     kind == Kind.PREDICATE ? Set.of("(1, 1)", "(5, 2)") : Set.of("(10, 1)", "(2, 2)"),
-                    s.db.entries(BuildFixture.INDEX.name()));
+                    fixture.db.entries(BuildFixture.INDEX.name()));
         }
     }
 
     /** The step still scans the old row, because it reads the version in which it started. */
     @Test
     void retriesWhenRowIsRepairedDuringStep() {
-        try (BuildFixture s = new BuildFixture(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
-            s.start(Kind.KEY.spec());
+        try (BuildFixture fixture = new BuildFixture(BuildOptions.DEFAULT.withStepRows(2), 1, 1, 2, 0)) {
+            fixture.start(Kind.KEY.spec());
             assertEquals(
-                    RETRY, s.stepWhile(() -> s.writer().update(2, 5L).prepare().confirm()));
-            s.finishWith(BuildPhase.DONE);
+                    RETRY,
+                    fixture.stepWhile(
+                            () -> fixture.writer().update(2, 5L).prepare().confirm()));
+            fixture.finishWith(BuildPhase.DONE);
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void waitsForPreparedInvalidRow(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer w = s.writer().update(2, 0L).prepare();
-            s.start(Kind.KEY.spec(), w);
-            s.runSteps(1);
-            s.step(WAIT);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer writer = fixture.writer().update(2, 0L).prepare();
+            fixture.start(Kind.KEY.spec(), writer);
+            fixture.runSteps(1);
+            fixture.step(WAIT);
             if (confirmed) {
-                w.confirm();
-                assertBuildFails(s, 2);
+                writer.confirm();
+                assertBuildFails(fixture, 2);
             } else {
-                w.failJournalWrite();
-                s.finishWith(BuildPhase.DONE);
-                assertEquals(Set.of("(10, 1)", "(5, 2)"), s.db.entries(BuildFixture.INDEX.name()));
+                writer.failJournalWrite();
+                fixture.finishWith(BuildPhase.DONE);
+                assertEquals(Set.of("(10, 1)", "(5, 2)"), fixture.db.entries(BuildFixture.INDEX.name()));
             }
         }
     }
@@ -125,50 +127,50 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void preparedRepairDecidesBuildOutcome(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
-            s.start(Kind.UNIQUE_KEY.spec());
-            s.runSteps(1);
-            Writer w = s.writer().update(2, 2L).prepare();
-            s.step(PREPARED);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 0)) {
+            fixture.start(Kind.UNIQUE_KEY.spec());
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().update(2, 2L).prepare();
+            fixture.step(PREPARED);
             if (confirmed) {
-                w.confirm();
-                s.finishWith(BuildPhase.DONE);
+                writer.confirm();
+                fixture.finishWith(BuildPhase.DONE);
             } else {
-                w.failJournalWrite();
-                s.step(UNCOMPUTABLE_KEY);
-                assertBuildFails(s, 2);
+                writer.failJournalWrite();
+                fixture.step(UNCOMPUTABLE_KEY);
+                assertBuildFails(fixture, 2);
             }
         }
     }
 
     @Test
     void failsWhenRepairRollsBackDuringStep() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
-            s.start(Kind.KEY.spec());
-            s.runSteps(1);
-            s.confirmAll();
-            Writer w = s.writer().update(2, 2L).prepare();
-            assertEquals(UNCOMPUTABLE_KEY, s.stepWhile(w::failJournalWrite));
-            assertBuildFails(s, 2);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 0)) {
+            fixture.start(Kind.KEY.spec());
+            fixture.runSteps(1);
+            fixture.confirmAll();
+            Writer writer = fixture.writer().update(2, 2L).prepare();
+            assertEquals(UNCOMPUTABLE_KEY, fixture.stepWhile(writer::failJournalWrite));
+            assertBuildFails(fixture, 2);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
     void rejectsInvalidRowAtStatement(Kind kind) {
-        try (BuildFixture s = new BuildFixture(1, 1, 5, 5)) {
-            s.start(kind.spec());
-            s.runSteps(1);
-            Writer w = s.writer();
-            assertRejected(s, w, () -> s.db.insert(w.transaction, 0, 0L));
-            assertRejected(s, w, () -> s.db.insert(w.transaction, 9, 0L));
-            assertRejected(s, w, () -> s.db.update(w.transaction, 1, 0L));
-            assertRejected(s, w, () -> s.db.update(w.transaction, 5, 0L));
-            w.insert(3, 3L).prepare().confirm();
-            s.finishWith(BuildPhase.DONE);
-            s.assertRows(1, 1, 3, 3, 5, 5);
-            Writer later = s.writer();
-            assertRejected(s, later, () -> s.db.insert(later.transaction, 9, 0L));
+        try (BuildFixture fixture = new BuildFixture(1, 1, 5, 5)) {
+            fixture.start(kind.spec());
+            fixture.runSteps(1);
+            Writer writer = fixture.writer();
+            assertRejected(fixture, writer, () -> fixture.db.insert(writer.transaction, 0, 0L));
+            assertRejected(fixture, writer, () -> fixture.db.insert(writer.transaction, 9, 0L));
+            assertRejected(fixture, writer, () -> fixture.db.update(writer.transaction, 1, 0L));
+            assertRejected(fixture, writer, () -> fixture.db.update(writer.transaction, 5, 0L));
+            writer.insert(3, 3L).prepare().confirm();
+            fixture.finishWith(BuildPhase.DONE);
+            fixture.assertRows(1, 1, 3, 3, 5, 5);
+            Writer later = fixture.writer();
+            assertRejected(fixture, later, () -> fixture.db.insert(later.transaction, 9, 0L));
             later.insert(9, null).prepare().confirm();
         }
     }
@@ -176,64 +178,64 @@ class UncomputableKeysTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void rejectsWriteFromBeforeRegistrationAtPrepare(Kind kind) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer left = s.writer().insert(0, 0L);
-            Writer right = s.writer().insert(9, 0L);
-            Writer resolved = s.writer().insert(8, 0L);
-            s.start(kind.spec());
-            s.runSteps(1);
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer left = fixture.writer().insert(0, 0L);
+            Writer right = fixture.writer().insert(9, 0L);
+            Writer resolved = fixture.writer().insert(8, 0L);
+            fixture.start(kind.spec());
+            fixture.runSteps(1);
             resolved.update(8, 8L).prepare();
             left.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
             right.assertPrepareFails(ErrorCode.DIVISION_BY_ZERO);
             resolved.confirm();
-            s.finishWith(BuildPhase.DONE);
-            s.assertRows(1, 1, 2, 2, 8, 8);
+            fixture.finishWith(BuildPhase.DONE);
+            fixture.assertRows(1, 1, 2, 2, 8, 8);
         }
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void allowsUpdatingAndDeletingUnscannedInvalidRows(boolean confirmed) {
-        try (BuildFixture s = new BuildFixture(1, 1, 5, 0, 6, 0)) {
-            s.start(Kind.UNIQUE_KEY.spec());
-            s.runSteps(1);
-            Writer w = s.writer().update(5, 5L).delete(6).prepare();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 5, 0, 6, 0)) {
+            fixture.start(Kind.UNIQUE_KEY.spec());
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().update(5, 5L).delete(6).prepare();
             if (confirmed) {
-                w.confirm();
-                s.finishWith(BuildPhase.DONE);
-                s.assertRows(1, 1, 5, 5);
+                writer.confirm();
+                fixture.finishWith(BuildPhase.DONE);
+                fixture.assertRows(1, 1, 5, 5);
             } else {
-                w.failJournalWrite();
-                s.assertRows(1, 1, 5, 0, 6, 0);
-                assertBuildFails(s, 5);
+                writer.failJournalWrite();
+                fixture.assertRows(1, 1, 5, 0, 6, 0);
+                assertBuildFails(fixture, 5);
             }
         }
     }
 
     @Test
     void uniqueCheckIgnoresPreparedInvalidRows() {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 2)) {
-            Writer old = s.writer().insert(9, 0L).prepare();
-            s.start(Kind.UNIQUE_KEY.spec(), old);
-            s.writer().insert(8, 5L).prepare();
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {
+            Writer old = fixture.writer().insert(9, 0L).prepare();
+            fixture.start(Kind.UNIQUE_KEY.spec(), old);
+            fixture.writer().insert(8, 5L).prepare();
             old.failJournalWrite();
-            s.finishWith(BuildPhase.DONE);
+            fixture.finishWith(BuildPhase.DONE);
         }
     }
 
     @ParameterizedTest
     @EnumSource(Kind.class)
     void blockingCreateIndexReportsInvalidRow(Kind kind) {
-        try (BuildFixture s = new BuildFixture(1, 1, 2, 0)) {
-            Writer w = s.writer();
-            Call<?> call = w.submit(() -> w.transaction.execute(
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 0)) {
+            Writer writer = fixture.writer();
+            Call<?> call = writer.submit(() -> writer.transaction.execute(
                     "CREATE INDEX",
                     Cancellation.never(),
-                    statement -> statement.schema().createIndex(s.db.table(), kind.spec())));
+                    statement -> statement.schema().createIndex(fixture.db.table(), kind.spec())));
             TarnException failure = call.failure(TarnException.class);
             assertEquals(ErrorCode.DIVISION_BY_ZERO, failure.code());
             assertTrue(String.valueOf(failure.getMessage()).contains("(A) = (2)"), failure::getMessage);
-            w.rollback();
+            writer.rollback();
         }
     }
 }

@@ -193,7 +193,7 @@ public final class Catalog {
         return hasTemporarySchemas;
     }
 
-    /** Looks up an index. One that was created for a foreign key is found only if no other index has its name. */
+    /** Looks up an index. An index that belongs to a foreign key is returned only if no other index has the name. */
     public @Nullable IndexDef index(TableName name) {
         return indexesByName.get(name);
     }

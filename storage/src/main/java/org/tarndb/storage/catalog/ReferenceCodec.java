@@ -10,7 +10,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
-/** An encoder of a foreign key's columns as the key that they reference, whose types may differ. Immutable. */
+/**
+ * An encoder that converts a row's foreign key columns to the referenced key. The referenced columns may have different
+ * types. Immutable.
+ */
 public final class ReferenceCodec {
     private final TableDef table;
     private final KeyCodec codec;

@@ -44,7 +44,7 @@ public record TypeDef(EnumDef definition) implements SchemaObject {
         return columnType.baseType().equals(type());
     }
 
-    /** Returns the object with this definition in its columns, or the same instance if they are current. */
+    /** Returns the object with its columns updated to this definition, or the same instance if none is outdated. */
     SchemaObject applyTo(SchemaObject object) {
         if (object.columns().stream().noneMatch(column -> isOutdated(column.type()))) {
             return object;

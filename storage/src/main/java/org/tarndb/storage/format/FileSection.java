@@ -29,10 +29,10 @@ public final class FileSection {
 
     private FileSection() {}
 
-    public static byte[] encode(SectionType kind, byte[] body) {
+    public static byte[] encode(SectionType type, byte[] body) {
         int length = Math.addExact(body.length, OVERHEAD_BYTES);
         ByteBuffer section = ByteBuffer.allocate(length);
-        section.put(kind.magicBytes()).putInt(kind.version()).putInt(length).put(body);
+        section.put(type.magicBytes()).putInt(type.version()).putInt(length).put(body);
         section.putInt(Crc32c.of(section.array(), 0, length - CRC_BYTES));
         return section.array();
     }
@@ -48,13 +48,13 @@ public final class FileSection {
      * @return the entire section; use {@link #body} to extract the body
      * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN if verification fails
      */
-    public static byte[] read(SectionType kind, Path path, FileHandle file, long offset, int length) {
+    public static byte[] read(SectionType type, Path path, FileHandle file, long offset, int length) {
         byte[] section = new byte[Math.max(length, 0)];
         int read = length < OVERHEAD_BYTES ? 0 : file.read(offset, section, 0, length);
         if (read < length || length < OVERHEAD_BYTES) {
-            throw FileErrors.corruptedAt(path, offset + read, kind.description() + " is truncated");
+            throw FileErrors.corruptedAt(path, offset + read, type.description() + " is truncated");
         }
-        check(kind, path, offset, section);
+        check(type, path, offset, section);
         return section;
     }
 
@@ -64,27 +64,27 @@ public final class FileSection {
                 .slice();
     }
 
-    private static void check(SectionType kind, Path path, long offset, byte[] section) {
-        byte[] magic = kind.magicBytes();
+    private static void check(SectionType type, Path path, long offset, byte[] section) {
+        byte[] magic = type.magicBytes();
         if (!Arrays.equals(section, 0, magic.length, magic, 0, magic.length)) {
-            throw FileErrors.corruptedAt(path, offset, "invalid magic number in " + kind.description());
+            throw FileErrors.corruptedAt(path, offset, "invalid magic number in " + type.description());
         }
         ByteBuffer fields = ByteBuffer.wrap(section);
         // Another version may have a different length, so locate the checksum by the stored length.
         int length = fields.getInt(LENGTH_OFFSET);
         if (length < OVERHEAD_BYTES || length > section.length) {
-            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
+            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + type.description());
         }
         if (Crc32c.of(section, 0, length - CRC_BYTES) != fields.getInt(length - CRC_BYTES)) {
-            throw FileErrors.corruptedAt(path, offset, "checksum mismatch in " + kind.description());
+            throw FileErrors.corruptedAt(path, offset, "checksum mismatch in " + type.description());
         }
         int version = fields.getInt(VERSION_OFFSET);
-        if (version != kind.version()) {
+        if (version != type.version()) {
             throw FileErrors.unsupportedVersion(
-                    kind.description() + " in file \"" + path + "\"", version, kind.version());
+                    type.description() + " in file \"" + path + "\"", version, type.version());
         }
         if (length != section.length) {
-            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + kind.description());
+            throw FileErrors.corruptedAt(path, offset + LENGTH_OFFSET, "invalid length of " + type.description());
         }
     }
 }

@@ -31,7 +31,7 @@ final class JournalWorker {
     /** The deadline for forcing INTERVAL records, or {@code NO_DEADLINE} if none are pending. */
     private long forceDeadlineNanos = Waits.NO_DEADLINE;
 
-    /** The error that stopped writing for good, or null. */
+    /** The error that permanently stopped writing, or null. */
     private @Nullable TarnException failure;
 
     private boolean lastWriteFailed;

@@ -38,7 +38,10 @@ final class SegmentSequence implements AutoCloseable {
     private long lastCsn;
     private long releasedCsn = Long.MIN_VALUE;
 
-    /** The first CSN of the segment after {@code lastSequence}, or 0. A retry reuses it to replace the same file. */
+    /**
+     * The first CSN in the name of the segment being created or written, or 0. After a failure, the retry reuses this
+     * CSN so that it replaces the same file.
+     */
     private long nextFirstCsn;
 
     private SegmentSequence(Env env, JournalFiles location, long segmentBytes, JournalEnd end) {

@@ -49,7 +49,7 @@ final class Watermark implements AutoCloseable {
                 handle.force();
             }
         } catch (TarnException e) {
-            close(); // The next update starts over.
+            close(); // The next update reopens the file.
         }
     }
 

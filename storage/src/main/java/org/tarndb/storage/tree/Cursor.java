@@ -152,7 +152,7 @@ public final class Cursor<V> {
     }
 
     /** Positions an ascending, unbounded cursor just before the entry with the specified rank. */
-    void moveTo(long index) {
+    void moveToRank(long index) {
         long remaining = index;
         Node node = root;
         while (node instanceof InnerNode inner) {

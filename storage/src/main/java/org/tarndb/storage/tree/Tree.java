@@ -133,7 +133,7 @@ public final class Tree<V> {
             throw TarnException.internal("negative entry index " + index);
         }
         Cursor<V> cursor = cursor(KeyRange.all());
-        cursor.moveTo(Math.min(index, size));
+        cursor.moveToRank(Math.min(index, size));
         return cursor;
     }
 

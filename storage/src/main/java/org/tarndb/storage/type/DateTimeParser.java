@@ -89,7 +89,7 @@ final class DateTimeParser {
         if (type.kind() == TypeKind.TIME) {
             require(time != NO_TIME);
             if (month != null || !numbers.isEmpty()) {
-                epochDay();
+                epochDay(); // Validates the date, which is otherwise ignored.
             }
             return time;
         }

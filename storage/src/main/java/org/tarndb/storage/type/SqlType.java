@@ -251,7 +251,7 @@ public abstract class SqlType {
         return value;
     }
 
-    /** Returns whether every value of the other type is, without any change, the same value of this type. */
+    /** Returns whether every value of the other type is a valid value of this type without conversion. */
     boolean includes(SqlType other) {
         return kind == other.kind && hasPrecisionOf(other);
     }
@@ -313,7 +313,7 @@ public abstract class SqlType {
         return true;
     }
 
-    /** Returns whatever identifies the type in addition to its kind and modifiers. */
+    /** Returns any state that {@link #equals} compares besides the kind and modifiers, such as an element type. */
     @Nullable
     Object identity() {
         return null;

@@ -29,7 +29,7 @@ record AllowedLocations(boolean all, List<Path> directories, List<String> prefix
             if (entry.equals("*")) {
                 all = true;
             } else if (!entry.isEmpty() && !add(entry, directories, prefixes)) {
-                // The entry is not quoted, because it may contain credentials.
+                // The message omits the entry, because it may contain credentials.
                 throw new TarnException(
                                 ErrorCode.INVALID_PROPERTY,
                                 "invalid entry " + (i + 1) + " in connection property \"allowed_locations\"")

@@ -191,7 +191,8 @@ final class CommitOrder {
         rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
         decisions.discardRollbacks(fromCsn).forEach(this::appendRollback);
         if (cause.code().isFileResourceShortage()) {
-            // Retrying their decision would block the committers until the shortage ends.
+            // Roll back the undecided commits: retrying their decision record would block the committers until the
+            // shortage ends.
             rollBackUndecided(cause);
         }
         advance();

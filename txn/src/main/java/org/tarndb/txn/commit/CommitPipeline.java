@@ -166,7 +166,7 @@ public final class CommitPipeline implements Journal.Listener {
      *
      * @param reads the read set to validate against the tip, or null
      * @throws TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an error of
-     *     {@link #prepare(Preparation, Dependent)}
+     *     {@link #prepare(Preparation, ActiveTransaction)}
      */
     public PendingCommit prepare(
             Changes changes, CommitMode mode, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {

@@ -77,7 +77,7 @@ final class Rebase {
             }
             TableVersion merged = from == null || own == null || to == null || from == to
                     ? own
-                    : table(result.catalog().table(tableId), from, own, to);
+                    : mergeTable(result.catalog().table(tableId), from, own, to);
             if (merged == null && own != null) {
                 return null;
             }
@@ -86,7 +86,7 @@ final class Rebase {
         return result;
     }
 
-    private @Nullable TableVersion table(
+    private @Nullable TableVersion mergeTable(
             @Nullable TableDef table, TableVersion from, TableVersion own, TableVersion to) {
         if (table == null) {
             return null;

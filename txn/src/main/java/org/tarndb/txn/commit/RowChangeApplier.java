@@ -53,14 +53,14 @@ final class RowChangeApplier {
     static TableVersion apply(
             TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> builtIndexIds, KeyGuard guard) {
         RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, guard);
-        TableVersion after = before.withRows(applier.rows());
+        TableVersion after = before.withRows(applier.applyToRows());
         for (IndexEntries index : table.entries()) {
-            after = after.withIndex(applier.index(index));
+            after = after.withIndex(applier.applyToIndex(index));
         }
         return after;
     }
 
-    private Tree<byte[]> rows() {
+    private Tree<byte[]> applyToRows() {
         Cursor<byte[]> cursor = changes.cursor(KeyRange.all());
         if (keys.length == 1) {
             cursor.next();
@@ -88,7 +88,7 @@ final class RowChangeApplier {
         newRows[i] = newRow;
     }
 
-    private IndexVersion index(IndexEntries index) {
+    private IndexVersion applyToIndex(IndexEntries index) {
         IndexVersion version = before.index(index.index().id());
         if (version == null) {
             throw TarnException.internal(

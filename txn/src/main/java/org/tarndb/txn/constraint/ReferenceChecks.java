@@ -169,11 +169,13 @@ final class ReferenceChecks {
         if (rows == null) {
             return;
         }
-        boolean isSelf = mapping.referencing().id() == mapping.referenced().id();
+        boolean selfReferencing =
+                mapping.referencing().id() == mapping.referenced().id();
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = statement.tip();
-            FoundRow referencingRow = rows.firstAtStart(statement, tip, entriesAtStart, isSelf ? except : null);
+            FoundRow referencingRow =
+                    rows.firstAtStart(statement, tip, entriesAtStart, selfReferencing ? except : null);
             if (referencingRow == null) {
                 return;
             }

@@ -55,7 +55,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
             return null;
         }
         byte[] key = index == null ? cursor.key() : index.rowKey(cursor.key());
-        return new FoundRow(key, require(found.rows().get(key)));
+        return new FoundRow(key, requireRow(found.rows().get(key)));
     }
 
     /** Returns whether the index exists and is fully built in the version. */
@@ -86,7 +86,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
             RunningStatement statement, DatabaseVersion tip, WriteSetIndexes entriesAtStart, byte @Nullable [] except) {
         List<FoundRow> found = new ArrayList<>(1);
         Predicate<FoundRow> visitor = row -> Arrays.equals(row.key(), except) || !found.add(row);
-        forEachOf(statement.writeSetAtStart(), entriesAtStart, visitor);
+        forEachInWriteSet(statement.writeSetAtStart(), entriesAtStart, visitor);
         if (found.isEmpty()) {
             forEachExcept(statement, tip, statement.writeSetAtStart(), visitor);
         }
@@ -94,11 +94,12 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     private void forEachOwn(RunningStatement statement, Predicate<FoundRow> visitor) {
-        forEachOf(statement.changes().writeSet(), statement.transaction().writeSetIndexes(), visitor);
+        forEachInWriteSet(
+                statement.changes().writeSet(), statement.transaction().writeSetIndexes(), visitor);
     }
 
     /** Visits the matches in a write set until the visitor returns false. */
-    private void forEachOf(WriteSet writeSet, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
+    private void forEachInWriteSet(WriteSet writeSet, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
         Tree<byte[]> changed = writeSet.changesOf(table.id());
         if (changed.isEmpty()) {
             return;
@@ -107,7 +108,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
         while (cursor.next()) {
             byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
-            byte[] row = require(changed.get(key));
+            byte[] row = requireRow(changed.get(key));
             if (row != WriteSet.DELETED && !visitor.test(new FoundRow(key, row))) {
                 return;
             }
@@ -127,7 +128,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
             byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
             if (changed.isEmpty() || changed.get(key) == null) {
                 byte[] row =
-                        index == null ? cursor.value() : require(found.rows().get(key));
+                        index == null ? cursor.value() : requireRow(found.rows().get(key));
                 if (!visitor.test(new FoundRow(key, row))) {
                     return;
                 }
@@ -146,7 +147,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return version == null ? Tree.empty() : version.entries();
     }
 
-    private static byte[] require(byte @Nullable [] row) {
+    private static byte[] requireRow(byte @Nullable [] row) {
         if (row == null) {
             throw TarnException.internal("index entry points to a missing row");
         }

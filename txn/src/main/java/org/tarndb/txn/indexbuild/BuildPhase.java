@@ -14,7 +14,7 @@ public enum BuildPhase {
     WAITING_FOR_DUPLICATE,
     /** Checking existing rows against a foreign key, which is already enforced for new commits. */
     VALIDATING,
-    /** Committing the catalog change that makes the index or foreign key public. */
+    /** Committing the catalog change that activates the index or foreign key. */
     ACTIVATING,
     PAUSED,
     DONE,

@@ -22,7 +22,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     private static final int MAX_SHARE_PERCENT = 90;
     /** The increase in latch share after each failed attempt to install the step. */
-    private static final int PERCENT_PER_MISS = 20;
+    private static final int PERCENT_PER_FAILED_INSTALL = 20;
 
     private final CommitPipeline pipeline;
     private final Clock clock;
@@ -32,7 +32,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     private final DoubleToLongFunction check;
 
     private int rounds;
-    private int misses;
+    private int failedInstalls;
     private double load;
     /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
     private long nanosPerChange = Long.MAX_VALUE;
@@ -67,7 +67,7 @@ final class CatchUpThrottle implements StepTree.Listener {
     /** Resets the throttle for a step whose scan started at {@code scanStartNanos}. */
     void startStep(long scanStartNanos) {
         rounds = 0;
-        misses = 0;
+        failedInstalls = 0;
         load = 0;
         sharePercent = 0;
         roundStartNanos = scanStartNanos;
@@ -154,7 +154,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         load = writerNanos == 0 ? 0 : (double) workNanos / writerNanos;
         int needed = load <= 0.5 ? 0 : (int) Math.ceil(100 - 50 / load);
-        sharePercent = Math.min(MAX_SHARE_PERCENT, needed + misses * PERCENT_PER_MISS);
+        sharePercent = Math.min(MAX_SHARE_PERCENT, needed + failedInstalls * PERCENT_PER_FAILED_INSTALL);
     }
 
     private void release() {
@@ -172,7 +172,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     /** Raises the latch share after the step was too far behind to be installed. */
     void recordFailedInstall() {
-        misses++;
-        sharePercent = Math.min(MAX_SHARE_PERCENT, sharePercent + PERCENT_PER_MISS);
+        failedInstalls++;
+        sharePercent = Math.min(MAX_SHARE_PERCENT, sharePercent + PERCENT_PER_FAILED_INSTALL);
     }
 }

@@ -179,13 +179,15 @@ public final class IndexBuild {
     private BuildStatus.Metrics metrics() {
         FinalMetrics end = finalMetrics;
         BuildProgress.Rows rows = rows();
-        long speed = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
+        long rowsPerSecond = end == null ? progress.rowsPerSecond() : end.rowsPerSecond;
         return new BuildStatus.Metrics(
                 rows.done(),
                 rows.total(),
-                speed,
+                rowsPerSecond,
                 started,
-                end != null || speed == 0 || isPaused() ? null : estimatedEnd(rows.total() - rows.done(), speed),
+                end != null || rowsPerSecond == 0 || isPaused()
+                        ? null
+                        : estimatedEnd(rows.total() - rows.done(), rowsPerSecond),
                 end == null ? null : end.at,
                 progress.restarts(),
                 progress.spilledBytes(),

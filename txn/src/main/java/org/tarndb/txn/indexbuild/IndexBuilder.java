@@ -83,18 +83,18 @@ final class IndexBuilder {
         pacer.startScan(state.rowsCovered(), state.rows().size());
         Tree<byte[]> tree;
         IndexLoader.Duplicate duplicate;
-        try (IndexLoader load =
+        try (IndexLoader loader =
                 IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {
-            if (load.rowsRead() < rowCount) {
-                if (load.rowsRead() == 0) {
+            if (loader.rowsRead() < rowCount) {
+                if (loader.rowsRead() == 0) {
                     return new StepOutcome.Retry();
                 }
                 end = BuildCursor.at(cursor.key());
             }
-            pacer.endScan(load.rowsRead());
+            pacer.endScan(loader.rowsRead());
             progress.setPhase(BuildPhase.SORTING);
-            tree = load.mergeInto(state.index().entries());
-            duplicate = load.duplicate();
+            tree = loader.mergeInto(state.index().entries());
+            duplicate = loader.duplicate();
         } catch (UncomputableKeyException e) {
             return resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
         }
@@ -173,7 +173,8 @@ final class IndexBuilder {
     private long installThreshold() {
         long budget = Math.max(
                 StepCommit.MIN_LATCHED_CHANGES,
-                throttle.changesPerSlice() / 2); // More arrive while acquiring the latch.
+                throttle.changesPerSlice()
+                        / 2); // Halved because more changes arrive while the latch is being acquired.
         return Math.min(budget, options.maxLatchedChanges());
     }
 
@@ -188,7 +189,7 @@ final class IndexBuilder {
         }
     }
 
-    /** Prepares the commit that makes the index public, provided that the index is complete in the tip. */
+    /** Prepares the commit that activates the index, provided that the index is complete in the tip. */
     StepOutcome activate() {
         return prepare(new CatalogChange.ActivateIndex(index), true);
     }

@@ -112,7 +112,7 @@ public final class IndexBuilds implements AutoCloseable {
      * Registers an index and starts building it in the background. On return the registration is confirmed and all
      * later commits maintain the index. Waits for earlier prepared commits but not for in-progress transactions.
      *
-     * @throws TarnException {@code DUPLICATE_OBJECT} if the name is taken; {@code OBJECT_IN_USE} if another transaction
+     * @throws TarnException {@code DUPLICATE_TABLE} if the name is taken; {@code OBJECT_IN_USE} if another transaction
      *     has locked the name; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
      *     resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY}, {@code DATABASE_CLOSED} or
      *     {@code COMMIT_ROLLED_BACK}

@@ -54,11 +54,11 @@ final class StepTree {
      */
     long countChanges(Tree<byte[]> version, long limit) {
         DiffCursor<byte[]> diff = Tree.diff(rows, version, covered);
-        long distance = 0;
-        while (distance < limit && diff.next()) {
-            distance++;
+        long count = 0;
+        while (count < limit && diff.next()) {
+            count++;
         }
-        return distance;
+        return count;
     }
 
     /**

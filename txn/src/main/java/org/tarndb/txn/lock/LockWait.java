@@ -15,7 +15,7 @@ public record LockWait(Rule rule, long nanos) {
 
     /** The kind of policy. */
     public enum Rule {
-        /** Wait up to the database's lock timeout. */
+        /** Wait up to the transaction's lock timeout. */
         DEFAULT,
         /** Fail immediately. */
         NOWAIT,

@@ -115,7 +115,6 @@ final class Replay {
         return e.wrap(
                         ErrorCode.INDEX_CORRUPTED,
                         "could not replay journal record at CSN " + csn + ": " + e.primaryMessage())
-                .withHint(
-                        "Open the database with the versions of Tarn and Java that wrote it, and drop the" + " index.");
+                .withHint("Open the database with the versions of Tarn and Java that wrote it, and drop the index.");
     }
 }

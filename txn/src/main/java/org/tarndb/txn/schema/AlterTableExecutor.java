@@ -152,7 +152,7 @@ final class AlterTableExecutor {
         if (changed.using() == null && before.equals(column)) {
             return;
         }
-        // A check can evaluate differently for another kind of type, so the rewrite must verify it.
+        // A CHECK constraint may evaluate differently if the type kind changes, which forces a rewrite.
         boolean checksHold = table.checks().isEmpty()
                 || before.type().kind() == column.type().kind();
         if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {

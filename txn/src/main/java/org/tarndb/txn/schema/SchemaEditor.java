@@ -163,7 +163,11 @@ public final class SchemaEditor {
         }
     }
 
-    /** Locks a name for a new object or index. Throws DUPLICATE_TABLE or UNDEFINED_SCHEMA. */
+    /**
+     * Locks a name for a new object or index.
+     *
+     * @throws TarnException DUPLICATE_TABLE, DUPLICATE_OBJECT if a type has the name, or UNDEFINED_SCHEMA
+     */
     public void reserveName(TableName name) {
         if (!tryReserveName(name)) {
             SchemaObject existing = statement.catalog().object(name);
@@ -188,7 +192,11 @@ public final class SchemaEditor {
         return statement.catalog();
     }
 
-    /** Creates a view, sequence or type from its new ID. Throws DUPLICATE_TABLE or UNDEFINED_SCHEMA. */
+    /**
+     * Creates a view, sequence or type. Throws the errors of {@link #reserveName}.
+     *
+     * @param definition creates the object from its newly assigned ID
+     */
     public <T extends SchemaObject> T createObject(LongFunction<T> definition) {
         T object = definition.apply(transaction.context().nextObjectId());
         reserveName(object.name());
@@ -289,7 +297,7 @@ public final class SchemaEditor {
      * Alters a table and returns its new definition. Blocks writers only if rows must be scanned or rewritten.
      *
      * @throws TarnException DEPENDENT_OBJECTS, NOT_NULL_VIOLATION, UNIQUE_VIOLATION, DUPLICATE_TABLE,
-     *     INVALID_DEFINITION, LIMIT_EXCEEDED, a conversion error, or OBJECT_IN_USE if a rewrite conflicts with an
+     *     INVALID_TABLE_DEFINITION, LIMIT_EXCEEDED, a conversion error, or OBJECT_IN_USE if a rewrite conflicts with an
      *     online build
      */
     public TableDef alterTable(TableDef table, TableAlteration alteration) {
@@ -311,7 +319,7 @@ public final class SchemaEditor {
         statement.changeCatalog(new CatalogChange.SetTableOptions(table.id(), options));
     }
 
-    /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_OBJECT. */
+    /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */
     public IndexDef createIndex(TableDef planned, IndexSpec spec) {
         TableName name = new TableName(planned.name().schema(), spec.name());
         lockExclusively(planned);
@@ -378,8 +386,8 @@ public final class SchemaEditor {
     /**
      * Renames an index and its UNIQUE constraint, if any. Does not block writers or an online build.
      *
-     * @throws TarnException UNDEFINED_OBJECT, DUPLICATE_OBJECT, or OBJECT_NOT_IN_STATE if the index belongs to a
-     *     foreign key
+     * @throws TarnException UNDEFINED_OBJECT, DUPLICATE_TABLE, DUPLICATE_OBJECT, or OBJECT_NOT_IN_STATE if the index
+     *     belongs to a foreign key
      */
     public void renameIndex(TableName name, String newName) {
         statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
@@ -513,7 +521,7 @@ public final class SchemaEditor {
         }
     }
 
-    /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_OBJECT. */
+    /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
     public void addUnique(TableDef planned, IndexSpec spec) {
         reserveName(new TableName(planned.name().schema(), spec.name()));
         reserveConstraintName(planned, spec.name());

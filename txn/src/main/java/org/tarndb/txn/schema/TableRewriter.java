@@ -70,13 +70,13 @@ final class TableRewriter {
         RowCursor rows = cursor();
         for (int i = 1; rows.next(); i++) {
             if (table.layout().isNull(rows.row(), ordinal)) {
-                throw nullValue(ordinal, rows.key());
+                throw nullValueError(ordinal, rows.key());
             }
             pollCancellation(i);
         }
     }
 
-    private TarnException nullValue(int ordinal, byte[] key) {
+    private TarnException nullValueError(int ordinal, byte[] key) {
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
                         "column \"" + table.columns().get(ordinal).name() + "\" of table \"" + table.name()
@@ -98,7 +98,7 @@ final class TableRewriter {
             @Nullable Object[] values = table.layout().decode(row);
             Object value = using == null ? values[ordinal] : using.value().apply(row);
             if (value == null && !to.nullable()) {
-                throw nullValue(ordinal, key);
+                throw nullValueError(ordinal, key);
             }
             try {
                 values[ordinal] = Casts.assign(value, from, to.type(), label(to), zone);

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.txn.ddl.CatalogChange;
 
-/** A cached catalog with a transaction's changes. A long migration applies each change only once. Not thread-safe. */
+/**
+ * A cache of a catalog with a transaction's changes applied, so that a transaction with many DDL statements applies
+ * each change only once. Not thread-safe.
+ */
 final class ChangedCatalog {
     private @Nullable Catalog base;
     private List<CatalogChange> applied = List.of();

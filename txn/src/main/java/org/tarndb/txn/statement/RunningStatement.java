@@ -240,7 +240,7 @@ public final class RunningStatement {
         return current;
     }
 
-    /** Returns the exception for a concurrent ALTER TABLE: a restart at READ COMMITTED, otherwise an error. */
+    /** Returns the exception for a concurrently altered object: a restart at READ COMMITTED, otherwise an error. */
     public RuntimeException concurrentAlteration(SchemaObject object) {
         return transaction.isolation() == IsolationLevel.READ_COMMITTED
                 ? StatementRestart.INSTANCE

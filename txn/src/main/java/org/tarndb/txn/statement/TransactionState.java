@@ -187,7 +187,7 @@ public final class TransactionState extends ActiveTransaction {
             viewSource = catalog;
             viewChanges = own;
             for (CatalogChange change : own) {
-                // A table that this transaction created has no stored entries to miss.
+                // Indexes of a table that this transaction created stay readable: all rows are in the write set.
                 if (base.table(change.tableId()) != null) {
                     catalog = withoutUnreadableIndexes(catalog, change);
                 }

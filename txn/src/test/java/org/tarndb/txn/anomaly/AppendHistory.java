@@ -50,11 +50,11 @@ final class AppendHistory {
 
     /** Returns a transaction's position in {@link #committed()}. */
     int indexOf(HistoryTransaction transaction) {
-        Integer place = positions.get(transaction.id());
-        if (place == null) {
+        Integer position = positions.get(transaction.id());
+        if (position == null) {
             throw new IllegalArgumentException("not committed: " + transaction);
         }
-        return place;
+        return position;
     }
 
     Map<Integer, List<Integer>> finalLists() {

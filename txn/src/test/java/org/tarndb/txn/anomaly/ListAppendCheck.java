@@ -14,7 +14,7 @@ import org.tarndb.txn.anomaly.DependencyGraph.Kind;
 /** Finds the anomalies of a history of appends and reads. */
 public final class ListAppendCheck {
     private static final Set<Kind> WRITES = EnumSet.of(Kind.WRITE_WRITE, Kind.REAL_TIME);
-    private static final Set<Kind> INFORMATION = EnumSet.of(Kind.WRITE_WRITE, Kind.WRITE_READ, Kind.REAL_TIME);
+    private static final Set<Kind> INFORMATION_FLOW = EnumSet.of(Kind.WRITE_WRITE, Kind.WRITE_READ, Kind.REAL_TIME);
     private static final Set<Kind> ALL = EnumSet.allOf(Kind.class);
 
     private final AppendHistory history;
@@ -39,9 +39,9 @@ public final class ListAppendCheck {
 
     private void checkFinalList(int key, List<Integer> values) {
         if (new HashSet<>(values).size() < values.size()) {
-            findings.add(Anomaly.DUPLICATE, "the list " + key + " ends as " + values);
+            findings.add(Anomaly.DUPLICATE, "final list " + key + " is " + values);
         }
-        checkWriters("at the end, key " + key, values);
+        checkWriters("final list " + key, values);
     }
 
     /** Reports values that no committed transaction appended, and returns true if there are none. */
@@ -77,7 +77,7 @@ public final class ListAppendCheck {
         if (history.isCommitted(transaction) && !history.finalList(append.key()).contains(append.value())) {
             findings.add(
                     Anomaly.LOST_APPEND,
-                    append + " of " + transaction + " is not in the list at the end, "
+                    append + " of " + transaction + " is missing from the final list "
                             + history.finalList(append.key()));
         }
     }
@@ -94,7 +94,7 @@ public final class ListAppendCheck {
         if (!history.isPrefix(read.key(), others)) {
             findings.add(
                     Anomaly.INCOMPATIBLE_ORDER,
-                    read + " by " + reader + ", but at the end it is " + history.finalList(read.key()));
+                    read + " by " + reader + ", but the final list is " + history.finalList(read.key()));
         }
         checkNotIntermediate(reader, read, others);
     }
@@ -120,7 +120,7 @@ public final class ListAppendCheck {
         for (Edge edge : graph.edgesOnCycles()) {
             switch (edge.kind()) {
                 case WRITE_WRITE -> report(Anomaly.G0, graph.cycle(edge, WRITES, true));
-                case WRITE_READ -> report(Anomaly.G1C, graph.cycle(edge, INFORMATION, true));
+                case WRITE_READ -> report(Anomaly.G1C, graph.cycle(edge, INFORMATION_FLOW, true));
                 case READ_WRITE -> classifyAntiDependency(graph, edge);
                 case REAL_TIME -> {} // Such a cycle is classified by one of its other edges.
             }
@@ -128,7 +128,7 @@ public final class ListAppendCheck {
     }
 
     private void classifyAntiDependency(DependencyGraph graph, Edge edge) {
-        boolean reported = report(Anomaly.G_SINGLE, graph.cycle(edge, INFORMATION, true))
+        boolean reported = report(Anomaly.G_SINGLE, graph.cycle(edge, INFORMATION_FLOW, true))
                 || report(Anomaly.G_NONADJACENT, graph.cycle(edge, ALL, false))
                 || report(Anomaly.G2_ITEM, graph.cycle(edge, ALL, true));
         if (!reported) {

@@ -16,7 +16,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 class CatchUpThrottleTest {
     private static final long SLICE_NANOS = 500_000;
     private static final long CHANGE_NANOS = 2_000;
-    private static final long READ_NANOS = 100_000_000;
+    private static final long SCAN_NANOS = 100_000_000;
 
     private static final class WorkClock implements Clock {
         private long nanos;
@@ -50,8 +50,8 @@ class CatchUpThrottleTest {
      */
     private int rounds(double load, double dutyCycle) {
         throttle.startStep(clock.nanos);
-        clock.nanos += READ_NANOS;
-        double work = load * READ_NANOS;
+        clock.nanos += SCAN_NANOS;
+        double work = load * SCAN_NANOS;
         for (int round = 1; throttle.nextRound(); round++) {
             throttle.startRound();
             double next = 0;

@@ -11,14 +11,14 @@ class DurationHistogramTest {
     private final DurationHistogram histogram = new DurationHistogram();
 
     @Test
-    void isEmptyAtFirst() {
+    void startsEmpty() {
         assertEquals(0, histogram.count());
         assertEquals(0, histogram.longestNanos());
         assertEquals(0, histogram.quantileNanos(0.99));
     }
 
     @Test
-    void smallTimesAreExact() {
+    void smallDurationsAreExact() {
         for (long nanos = 1; nanos <= 15; nanos++) {
             histogram.add(nanos);
         }

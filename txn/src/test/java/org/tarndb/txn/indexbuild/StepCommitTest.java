@@ -125,10 +125,10 @@ class StepCommitTest {
 
     @Test
     void abandonsStepWhenPreviousStepRolledBack() {
-        PendingCommit t = write(5, 5);
+        PendingCommit earlier = write(5, 5);
         pipeline.prepare(step(2), null);
         StepCommit next = step(2);
-        journal.reject(t.csn());
+        journal.reject(earlier.csn());
         assertInstanceOf(StepCommit.Cause.Stale.class, assertAbandoned(next));
         pipeline.prepare(step(100), null);
         assertIndexMatchesRows();

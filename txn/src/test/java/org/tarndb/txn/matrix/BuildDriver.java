@@ -64,7 +64,7 @@ final class BuildDriver {
         });
         Set<Outcome> expected = model.outcomesOf(step);
         simulation.log(outcome.toString());
-        assertTrue(expected.contains(outcome), () -> "expected step outcome " + expected + " but is " + outcome);
+        assertTrue(expected.contains(outcome), () -> "expected step outcome " + expected + " but was " + outcome);
         if (outcome == Outcome.PREPARED && step != null) {
             model.install(step);
         } else if (outcome == Outcome.DUPLICATE) {
@@ -137,7 +137,7 @@ final class BuildDriver {
         if (started == null) {
             return;
         }
-        assertEquals(model.isRegistered(), started.isDone(), () -> "the registration is confirmed: " + model);
+        assertEquals(model.isRegistered(), started.isDone(), () -> "registration state must match the model: " + model);
         if (started.isDone()) {
             IndexBuild real = started.result();
             assertEquals(model.finalPhase() != null, real.isEnded(), () -> model + ", but: " + real.status());

@@ -70,9 +70,9 @@ final class CrashSimulation implements AutoCloseable {
         }
     }
 
-    private static final Predicate<String> HELD =
+    private static final Predicate<String> HELD_THREADS =
             name -> name.startsWith("tarn-build") || name.startsWith("tarn journal");
-    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(2);
+    private static final BuildOptions TWO_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(2);
 
     private final long seed;
     private SimulatedFileSystem files = new SimulatedFileSystem();
@@ -95,7 +95,7 @@ final class CrashSimulation implements AutoCloseable {
     private TestDatabase open() {
         quorum = new LocalQuorum(1, 1);
         DatabaseOptions options = DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(Duration.ofDays(1));
-        return TestDatabase.onYieldingFiles(seed, files, options, STEPS, HELD, Simulation.TABLE);
+        return TestDatabase.onYieldingFiles(seed, files, options, TWO_ROW_STEPS, HELD_THREADS, Simulation.TABLE);
     }
 
     private Actor journal() {
@@ -104,7 +104,7 @@ final class CrashSimulation implements AutoCloseable {
 
     /** Advances the build to the given stage. */
     void build(BuildStage stage) {
-        ManualBuild manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, STEPS, db.scheduler);
+        ManualBuild manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, TWO_ROW_STEPS, db.scheduler);
         while (reached.compareTo(stage) < 0) {
             reached = BuildStage.values()[reached.ordinal() + 1];
             switch (reached) {

@@ -122,9 +122,12 @@ final class DropDriver {
             return;
         }
         boolean isOpen = drop == null || drop.isPending();
-        assertEquals(isOpen, dropper.isBlocked(), () -> "the drop: " + dropper.failure());
+        assertEquals(isOpen, dropper.isBlocked(), () -> "drop state must match the model: " + dropper.failure());
         if (drop != null && !isOpen) {
-            assertEquals(drop.rolledBack, dropper.failure() != null, () -> "the drop: " + dropper.failure());
+            assertEquals(
+                    drop.rolledBack,
+                    dropper.failure() != null,
+                    () -> "drop state must match the model: " + dropper.failure());
         }
     }
 }

@@ -34,7 +34,7 @@ class DuplicateMatrixTest {
         D9_SWAP_KEYS(Change.ROWS, new Op.Update(4, 80L), new Op.Update(8, 40L)),
         D9_KEY_FREED_AND_TAKEN(Change.ROWS, new Op.Delete(8), new Op.Update(2, 80L)),
         D10_SAME_KEY_AGAIN(Change.ROWS, new Op.Update(4, 40L)),
-        D10_DELETED_AND_INSERTED_AGAIN(Change.ROWS, new Op.Move(4, 5)),
+        D10_PRIMARY_KEY_CHANGED(Change.ROWS, new Op.Move(4, 5)),
         D11_MULTIPLE_NULLS(WITH_NULLS, new Op.Update(4, null), new Op.Insert(7, null)),
         D11_NULL_BECOMES_A_KEY(WITH_NULLS, new Op.Update(6, 100L), new Op.Update(2, 90L)),
         TWO_NEW_ROWS_WITH_ONE_KEY(Change.ROWS, new Op.Insert(3, 100L), new Op.Insert(7, 100L));

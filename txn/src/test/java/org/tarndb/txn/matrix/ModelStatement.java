@@ -101,22 +101,22 @@ final class ModelStatement {
         if (op instanceof Op.Insert insert) {
             insert(new Row(insert.a(), insert.b(), 0));
         } else if (op instanceof Op.Update update) {
-            Row old = claim(update.a());
+            Row old = lockUnchanged(update.a());
             if (old != null) {
                 put(old, new Row(old.a, update.b(), old.c));
             }
         } else if (op instanceof Op.Touch touch) {
-            Row old = claim(touch.a());
+            Row old = lockUnchanged(touch.a());
             if (old != null) {
                 put(old, new Row(old.a, old.b, old.c + 1));
             }
         } else if (op instanceof Op.Delete delete) {
-            Row old = claim(delete.a());
+            Row old = lockUnchanged(delete.a());
             if (old != null) {
                 remove(old);
             }
         } else if (op instanceof Op.Move move) {
-            Row old = claim(move.a());
+            Row old = lockUnchanged(move.a());
             if (old != null) {
                 remove(old);
                 insertions.add(new Row(move.to(), old.b, old.c));
@@ -125,7 +125,7 @@ final class ModelStatement {
     }
 
     /** Locks a row and checks that it is unchanged since it was read. Returns null if there is no row to change. */
-    private @Nullable Row claim(long a) {
+    private @Nullable Row lockUnchanged(long a) {
         Row read = view.get(a);
         if (read == null) {
             return null;

@@ -31,7 +31,7 @@ abstract sealed class StatementSignal extends RuntimeException {
         static final Blocked INSTANCE = new Blocked();
 
         private Blocked() {
-            super("waits");
+            super("blocked");
         }
     }
 

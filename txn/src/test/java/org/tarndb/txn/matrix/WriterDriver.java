@@ -147,7 +147,7 @@ final class WriterDriver {
         if (waits) {
             assertTrue(last.isBlocked(), () -> model + " should be blocked, but got: " + outcome(last));
             if (model.state() == ModelWriter.State.IN_STATEMENT) {
-                checkVisible();
+                checkWaitIsReported();
             }
         } else {
             assertTrue(last.isDone(), () -> model + " must not wait");
@@ -167,7 +167,7 @@ final class WriterDriver {
     }
 
     /** Checks that monitoring shows the lock or prepared commit that the transaction is waiting for. */
-    private void checkVisible() {
+    private void checkWaitIsReported() {
         TransactionInfo seen = db.database.transactions().stream()
                 .filter(info -> info.id().equals(transaction.id()))
                 .findFirst()
