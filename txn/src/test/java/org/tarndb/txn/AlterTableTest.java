@@ -370,7 +370,7 @@ class AlterTableTest {
         Transaction typeChange = db.begin();
         alter(typeChange, B_TO_BIGINT);
         db.startBuild("I", true);
-        db.scheduler.background("tarn-build-I").unhold();
+        db.scheduler.background("tarn-build-I").release();
         db.scheduler.runUntilIdle();
         finish();
         assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(typeChange::commit));

@@ -89,7 +89,7 @@ class BuildControlTest {
     }
 
     private static void finish(TestDatabase db, IndexBuild build) {
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertEquals(
                 BuildPhase.DONE, build.status().phase(), () -> build.status().toString());
@@ -194,7 +194,7 @@ class BuildControlTest {
         alter(db, build, settings);
         if (!crash) {
             Call<?> close = db.scheduler.actor("close").submit(db.database::close);
-            db.scheduler.background("tarn-build").unhold();
+            db.scheduler.background("tarn-build").release();
             db.scheduler.runUntilIdle();
             close.result();
         }
@@ -239,7 +239,7 @@ class BuildControlTest {
             alter(db, build, ONE_ROW_PER_SECOND.withPaused(true));
             db.scheduler.runUntilIdle();
         } else if (stage == Stage.NOT_STARTED) {
-            db.scheduler.background("tarn-build").unhold();
+            db.scheduler.background("tarn-build").release();
         }
         closeAndFinish(db, new TreeMap<>(Map.of(1L, 10L, 2L, 20L, 3L, 30L)));
     }
@@ -314,7 +314,7 @@ class BuildControlTest {
             } else {
                 writer.failJournalWrite();
             }
-            fixture.db.scheduler.background("tarn-build").unhold();
+            fixture.db.scheduler.background("tarn-build").release();
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
@@ -373,7 +373,7 @@ class BuildControlTest {
             assertEquals(
                     ErrorCode.INDEX_BUILD_CANCELED,
                     create.failure(TarnException.class).code());
-            fixture.db.scheduler.background("tarn-build").unhold();
+            fixture.db.scheduler.background("tarn-build").release();
             fixture.confirmAll();
             fixture.confirmAll();
             assertEquals(
@@ -398,7 +398,7 @@ class BuildControlTest {
                 reports.add(status.phase() + " " + status.rowsDone());
             });
         });
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         for (int i = 0; i < 3; i++) {
             db.scheduler.advance(SECOND);

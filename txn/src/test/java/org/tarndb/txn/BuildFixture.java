@@ -255,7 +255,7 @@ final class BuildFixture implements AutoCloseable {
         db.scheduler.runUntilIdle();
         if (isRegistered()) {
             Actor thread = db.scheduler.background("tarn-build");
-            thread.unhold();
+            thread.release();
             db.scheduler.runUntilIdle();
         }
         check();

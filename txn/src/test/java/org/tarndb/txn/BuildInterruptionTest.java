@@ -91,12 +91,9 @@ class BuildInterruptionTest {
     static Stream<Arguments> cases() {
         return Stream.of(Stage.values())
                 .flatMap(stage -> Stream.of(Event.values())
-                        .filter(
-                                event -> stage != Stage.REGISTERING
-                                        || event
-                                                != Event
-                                                        .DROP_INDEX) // During registration the index is not visible, so
-                                                                     // it cannot be dropped.
+                        .filter(event -> stage != Stage.REGISTERING
+                                || event != Event.DROP_INDEX) // During registration the index is not visible, so
+                        // it cannot be dropped.
                         // CANCEL_AND_CLOSE is skipped if a commit is undecided, because closing would also roll
                         // back the index removal.
                         .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
@@ -188,7 +185,7 @@ class BuildInterruptionTest {
         }
         boolean stopped = stage == Stage.READING || stage == Stage.CATCHING_UP;
         if (stage != Stage.REGISTERING && stage != Stage.NOT_STARTED && !stopped) {
-            thread(db).unhold();
+            thread(db).release();
             db.scheduler.runUntilIdle();
         }
         assertAt(stage, build(db).status());
@@ -232,7 +229,7 @@ class BuildInterruptionTest {
                 db.scheduler.yieldTurn();
             }
         };
-        thread.unhold();
+        thread.release();
         db.scheduler.runUntilIdle();
         db.onClock = () -> {};
         assertTrue(stopped[0], () -> "not reached: " + build.status());
@@ -273,7 +270,7 @@ class BuildInterruptionTest {
     private void releaseBuildThread(TestDatabase db) {
         db.scheduler.holdStarted(name -> false);
         if (isRegistered) {
-            thread(db).unhold();
+            thread(db).release();
         }
         db.scheduler.runUntilIdle();
     }

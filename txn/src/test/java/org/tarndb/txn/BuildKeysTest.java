@@ -76,7 +76,7 @@ class BuildKeysTest {
         db.update(before, 4, null);
         db.delete(before, 5);
         Call<?> commit = db.scheduler.actor("before").call(before::commit);
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         Transaction after = db.begin();
@@ -107,7 +107,7 @@ class BuildKeysTest {
         db.insert(transaction, 0, 5L);
         Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
         for (String name : List.of("I", "J", "K")) {
-            db.scheduler.background("tarn-build-" + name).unhold();
+            db.scheduler.background("tarn-build-" + name).release();
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();
@@ -150,7 +150,7 @@ class BuildKeysTest {
                         .builds()
                         .start(table, new IndexSpec("I", List.of(new IndexColumn(0, false, false)), true, false)));
         insert(table, 4L, null);
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         acknowledge();
         assertEquals(BuildPhase.DONE, build[0].status().phase());
         assertEquals(7, db.database.confirmed().table(table).count());

@@ -261,7 +261,7 @@ class BuildLifecycleTest {
             Actor thread = fixture.db.scheduler.background("tarn-build-I");
             for (int i = 0; i < 10 && !fixture.build().isEnded(); i++) {
                 fixture.confirmAll();
-                thread.unhold();
+                thread.release();
                 fixture.db.scheduler.runUntilIdle();
             }
             boolean stays = confirmed && !keyRejected;
@@ -276,7 +276,7 @@ class BuildLifecycleTest {
                 adding.failure(TarnException.class);
             }
             fixture.db.scheduler.holdStarted(name -> false);
-            fixture.db.scheduler.background("tarn-build").unhold();
+            fixture.db.scheduler.background("tarn-build").release();
             do {
                 fixture.confirmAll();
             } while (!fixture.db.journal.pendingCsns().isEmpty());

@@ -89,7 +89,7 @@ class ComputedIndexAlterationsTest {
     }
 
     private void finishBuild() {
-        db.scheduler.background("tarn-build-I").unhold();
+        db.scheduler.background("tarn-build-I").release();
         db.scheduler.runUntilIdle();
         while (!db.journal.pendingCsns().isEmpty()) {
             db.journal.acknowledgeAll();

@@ -354,7 +354,7 @@ class LimboTest {
     private void finish(Call<IndexBuild> build) {
         for (int i = 0; i < 100 && !(build.isDone() && build.result().isEnded()); i++) {
             if (build.isDone()) {
-                db.scheduler.background("tarn-build").unhold();
+                db.scheduler.background("tarn-build").release();
             }
             db.scheduler.runUntilIdle();
             flushJournal();

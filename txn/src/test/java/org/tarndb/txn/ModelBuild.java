@@ -114,9 +114,9 @@ final class ModelBuild {
         }
     }
 
-    void unhold() {
+    void releaseThread() {
         if (build != null) {
-            db.scheduler.background("tarn-build").unhold();
+            db.scheduler.background("tarn-build").release();
         }
     }
 

@@ -82,8 +82,8 @@ final class ModelDisk {
     }
 
     /** Lets both threads run freely from now on. */
-    void unhold() {
-        journal().unhold();
-        checkpointer().unhold();
+    void releaseThreads() {
+        journal().release();
+        checkpointer().release();
     }
 }

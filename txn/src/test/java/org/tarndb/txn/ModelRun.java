@@ -313,8 +313,8 @@ final class ModelRun {
     private void crashWhileClosing() {
         db.scheduler.holdStarted(name -> false);
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
-        disk.unhold();
-        build.unhold();
+        disk.releaseThreads();
+        build.releaseThread();
         for (int turns = random.nextInt(60); turns > 0 && db.scheduler.runOne(); turns--) {
             // Each iteration runs one randomly chosen thread.
         }
@@ -372,8 +372,8 @@ final class ModelRun {
     private void close() {
         db.scheduler.holdStarted(name -> false);
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
-        disk.unhold();
-        build.unhold();
+        disk.releaseThreads();
+        build.releaseThread();
         for (int i = 0; i < 10 && !closing.isDone(); i++) {
             db.scheduler.runUntilIdle();
             quorum.acknowledgeAll();
@@ -486,7 +486,7 @@ final class ModelRun {
         log("quiesce");
         if (onFiles) {
             files.clearFaults();
-            disk.unhold();
+            disk.releaseThreads();
         }
         build.resume();
         for (int i = 0; i < 100 && !isQuiescent(); i++) {
@@ -497,7 +497,7 @@ final class ModelRun {
                 db.journal.acknowledgeAll();
                 quorum.acknowledgeAll();
             }
-            build.unhold();
+            build.releaseThread();
             afterEvent();
         }
         assertEquals(List.of(), transactions, "every transaction ends");

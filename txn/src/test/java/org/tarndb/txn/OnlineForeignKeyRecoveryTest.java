@@ -96,7 +96,7 @@ class OnlineForeignKeyRecoveryTest {
             files = files.crash(7);
         } else {
             Call<?> closing = db.scheduler.actor("close").call(db.database::close);
-            db.scheduler.background("tarn-build").unhold();
+            db.scheduler.background("tarn-build").release();
             db.scheduler.runUntilIdle();
             closing.result();
             db.close();

@@ -100,7 +100,7 @@ class RecoveryTest {
         db = crashAndOpen(db, BUILD_THREADS);
         IndexBuild build = runningBuild(db);
         assertEquals(Set.of(), db.entries("I"), "steps are not persisted");
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.DONE, build.status().phase());
         assertEquals(Set.of("(11, 1)", "(20, 2)", "(30, 3)", "(5, 0)"), db.entries("I"));
@@ -130,7 +130,7 @@ class RecoveryTest {
         db.load(1, 10);
         db.startBuild("I", true);
         Call<?> checkpoint = db.scheduler.actor("checkpoint").submit(db.database::checkpoint);
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         checkpoint.result();
         assertEquals(Set.of("(10, 1)"), db.entries("I"));
@@ -182,11 +182,11 @@ class RecoveryTest {
         db.load(1, 7, 2, 7);
         IndexBuild canceled = db.startBuild("I", false);
         canceled.cancel("test request");
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.CANCELED, canceled.status().phase());
         IndexBuild failed = db.startBuild("J", true);
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertEquals(BuildPhase.FAILED, failed.status().phase());
         db = crashAndOpen(db, name -> false);
@@ -224,7 +224,7 @@ class RecoveryTest {
         db = crashAndOpen(db, BUILD_THREADS);
         db.load(3, 30);
         assertEquals(PREPARED, manualBuild(db).step());
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         close(db);
         db = open();
         db.scheduler.runUntilIdle();
@@ -251,8 +251,8 @@ class RecoveryTest {
         Call<?> commit = db.scheduler.actor("commit").call(prepared::commit);
         assertTrue(commit.isBlocked());
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
-        db.scheduler.background("tarn-build").unhold();
-        db.scheduler.background("tarn journal").unhold();
+        db.scheduler.background("tarn-build").release();
+        db.scheduler.background("tarn journal").release();
         db.scheduler.runUntilIdle();
         closing.result();
         commit.result();
@@ -279,7 +279,7 @@ class RecoveryTest {
                 .call(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
         assertTrue(start.isBlocked());
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
-        db.scheduler.background("tarn journal").unhold();
+        db.scheduler.background("tarn journal").release();
         db.scheduler.runUntilIdle();
         closing.result();
         assertTrue(start.result().isEnded(), "shutdown must release threads that wait for the build");
@@ -313,7 +313,7 @@ class RecoveryTest {
             db.database.close();
             return Thread.interrupted();
         });
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         db.scheduler.runUntilIdle();
         assertTrue(closing.result(), "the interrupt status is preserved");
         db.close();
@@ -428,7 +428,7 @@ class RecoveryTest {
         }
         checkpoint.result();
         assertTrue(committed > 5, "commits while the checkpoint was written: " + committed);
-        writer.unhold();
+        writer.release();
         db.load(committed + 1, 1_000);
         db.scheduler.runUntilIdle();
         db.close();
@@ -464,7 +464,7 @@ class RecoveryTest {
         Call<?> close = db.scheduler.actor("close").submit(db.database::close);
         db.scheduler.runUntilIdle();
         assertTrue(checkpoint.isBlocked() && close.isBlocked());
-        db.scheduler.background("tarn-checkpoint").unhold();
+        db.scheduler.background("tarn-checkpoint").release();
         db.scheduler.runUntilIdle();
         checkpoint.result();
         close.result();

@@ -101,7 +101,7 @@ class ResourceShortageTest {
             db.scheduler.background("tarn journal").proceedOnce();
         }
         Call<?> second = insert(db, 3);
-        db.scheduler.background("tarn journal").unhold();
+        db.scheduler.background("tarn journal").release();
         assertRolledBack(db, first);
         db.load(4, 4);
         assertRecovers(files, second.failure() == null ? Set.of(1L, 3L, 4L) : Set.of(1L, 4L));
@@ -134,7 +134,7 @@ class ResourceShortageTest {
         db.load(1, 1);
         IndexBuild build = db.startBuild("I", true);
         fillDisk();
-        db.scheduler.background("tarn-build").unhold();
+        db.scheduler.background("tarn-build").release();
         settle(db);
         assertFalse(build.isEnded());
         files.clearFaults();

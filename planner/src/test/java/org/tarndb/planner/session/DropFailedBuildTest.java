@@ -88,7 +88,7 @@ class DropFailedBuildTest {
             client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
             client.run("ALTER INDEX i PAUSE BUILD");
             Actor builder = scheduler.background("build");
-            builder.unhold();
+            builder.release();
             scheduler.runUntilIdle();
             // The build fails, and waits until the removal of its index is durable.
             journal.setStalled(true);

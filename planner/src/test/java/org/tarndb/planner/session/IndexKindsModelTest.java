@@ -252,7 +252,7 @@ class IndexKindsModelTest {
                 IndexDef index = index(kind);
                 if (index != null && !index.isPublic()) {
                     events.add("builds " + kind.name);
-                    scheduler.background("tarn-build-" + kind.name).unhold();
+                    scheduler.background("tarn-build-" + kind.name).release();
                     scheduler.runUntilIdle();
                 }
             }

@@ -46,7 +46,7 @@ class OnlineConstraintsTest {
     }
 
     private void runBuild() {
-        scheduler.background("build").unhold();
+        scheduler.background("build").release();
         scheduler.runUntilIdle();
     }
 
@@ -352,7 +352,7 @@ class OnlineConstraintsTest {
                         "SELECT index_name FROM information_schema.indexes WHERE table_name = 't' AND is_primary = 'NO'"
                                 + " ORDER BY 1"));
         for (var status : db.database().builds().statuses()) {
-            scheduler.background("build-" + status.indexName()).unhold();
+            scheduler.background("build-" + status.indexName()).release();
         }
         scheduler.runUntilIdle();
         all.result();
@@ -387,7 +387,7 @@ class OnlineConstraintsTest {
         client.run("CREATE INDEX x ON t (x) ONLINE NOWAIT");
         client.run("INSERT INTO t VALUES (4, 30, 4, 'd')");
         for (var status : db.database().builds().statuses()) {
-            scheduler.background("build-" + status.indexName()).unhold();
+            scheduler.background("build-" + status.indexName()).release();
         }
         scheduler.runUntilIdle();
         for (var status : db.database().builds().statuses()) {

@@ -56,7 +56,7 @@ class OnlineIndexTest {
     }
 
     private void runBuild() {
-        scheduler.background("build").unhold();
+        scheduler.background("build").release();
         scheduler.runUntilIdle();
     }
 

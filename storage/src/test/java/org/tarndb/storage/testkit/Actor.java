@@ -101,7 +101,7 @@ public final class Actor {
     }
 
     /** Returns this actor to automatic scheduling. */
-    public void unhold() {
+    public void release() {
         held = false;
     }
 

@@ -224,9 +224,9 @@ final class CrashSimulation implements AutoCloseable {
     @Nullable
     BuildPhase finish() {
         IndexBuild build = db.database.builds().find(Simulation.INDEX);
-        journal().unhold();
+        journal().release();
         if (build != null) {
-            db.scheduler.background("tarn-build").unhold();
+            db.scheduler.background("tarn-build").release();
         }
         db.scheduler.runUntilIdle();
         db.checkInvariants();
