@@ -55,6 +55,7 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <iceberg.version>1.10.1</iceberg.version>
     <jackson-databind.version>2.19.2</jackson-databind.version>
+    <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
     <parquet.version>1.16.0</parquet.version>
     <picocli.version>4.7.7</picocli.version>
@@ -76,6 +77,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
+    <pty4j.version>0.13.4</pty4j.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spotless.version>3.11.0</spotless.version>
@@ -273,6 +275,21 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-reader</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-jni</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jetbrains.pty4j</groupId>
+        <artifactId>pty4j</artifactId>
+        <version>${pty4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

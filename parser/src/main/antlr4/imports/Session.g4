@@ -75,6 +75,12 @@ setDatabase
     : SET DATABASE identifier assignable
     ;
 
+// SHOW TABLES also matches showVariable. This rule wins because it comes first in the statement rule.
+showCatalog
+    : SHOW (TABLES | INDEXES | CREATE DATABASE)
+    | (DESCRIBE | SHOW CREATE (TABLE | VIEW)) qualifiedName
+    ;
+
 showVariable
     : SHOW variableName
     ;

@@ -27,7 +27,13 @@ class ArchitectureTest {
                 .haveNameNotMatching(".*\\.(CheckCommand|FaultyJournal)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
-                        .and(resideOutsideOfPackages("org.tarndb.cli..", "org.tarndb.jdbc", "org.tarndb.planner.api")))
+                        .and(resideOutsideOfPackages(
+                                "org.tarndb.cli..",
+                                "org.tarndb.jdbc",
+                                "org.tarndb.jdbc.error",
+                                "org.tarndb.storage.error",
+                                "org.tarndb.parser..",
+                                "org.tarndb.planner.api")))
                 .check(CLASSES);
     }
 }

@@ -104,7 +104,10 @@ class KeywordTest {
         for (String template : TEMPLATES) {
             String expected = Trees.format(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
-            assertEquals(expected, Trees.format(PARSER.parse(sql)), sql);
+            // These two are statements of their own.
+            if (!sql.equals("SHOW tables") && !sql.equals("SHOW indexes")) {
+                assertEquals(expected, Trees.format(PARSER.parse(sql)), sql);
+            }
         }
     }
 

@@ -77,7 +77,8 @@ class DirectoryCheckTest {
         assertEquals(List.of(), report.problems());
         assertEquals(List.of(), report.notes());
         assertTrue(
-                report.checked().stream().anyMatch(line -> line.contains("I: 4 entries, unique index")),
+                report.checked().stream()
+                        .anyMatch(line -> line.matches("unique index \"I\" on table \".+\": 4 entries")),
                 report::toString);
         contents(files).forEach((path, bytes) -> {
             if (!path.endsWith("tarn.lock")) {

@@ -38,7 +38,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         }
     }
 
-    private CommandLine commandLine() {
+    protected final CommandLine commandLine() {
         return Objects.requireNonNull(spec).commandLine();
     }
 }

@@ -1,12 +1,17 @@
 package org.tarndb.cli.support;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.ParameterException;
@@ -52,7 +57,9 @@ public final class Commands {
     }
 
     private static int reportFailure(Exception error, CommandLine command) {
-        command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + describe(error));
+        if (!isBrokenPipe(error)) {
+            command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + describe(error));
+        }
         return command.getCommandSpec().exitCodeOnExecutionException();
     }
 
@@ -61,9 +68,30 @@ public final class Commands {
         if (error instanceof SQLException sqlError) {
             return "SQLSTATE " + sqlError.getSQLState() + ": " + sqlError.getMessage();
         }
-        // The message of an IOException is often just a file name, so include the exception type.
+        if (error instanceof NoSuchFileException) {
+            return error.getMessage() + ": no such file or directory";
+        }
+        if (error instanceof AccessDeniedException) {
+            return error.getMessage() + ": permission denied";
+        }
+        if (error instanceof CharacterCodingException) {
+            return "the input is not valid UTF-8";
+        }
+        // The message of a FileSystemException is often just a file name, so include the exception type.
         String message = error.getMessage();
-        return message == null || error instanceof IOException ? error.toString() : message;
+        return message == null || error instanceof FileSystemException ? error.toString() : message;
+    }
+
+    /** Returns whether a write failed because the next program in a pipeline, such as {@code head}, has exited. */
+    public static boolean isBrokenPipe(@Nullable Throwable error) {
+        return error != null
+                && ((error instanceof IOException && "Broken pipe".equals(error.getMessage()))
+                        || isBrokenPipe(error.getCause()));
+    }
+
+    /** Converts a file name in which a leading {@code ~/} stands for the home directory. */
+    public static Path expandHome(String name) {
+        return name.startsWith("~/") ? Path.of(System.getProperty("user.home"), name.substring(2)) : Path.of(name);
     }
 
     /** Starts a child JVM that shares this JVM's class path, maximum heap size and standard error. */

@@ -22,6 +22,12 @@ public final class Console {
         out.flush();
     }
 
+    /** Returns the text of a progress bar. */
+    public static String bar(int percent) {
+        int filled = percent * BAR_WIDTH / 100;
+        return String.format(Locale.ROOT, "[%s%s] %3d%%", "#".repeat(filled), ".".repeat(BAR_WIDTH - filled), percent);
+    }
+
     /** Starts a progress bar. The caller must finish the bar before printing anything else. */
     public ProgressBar startProgress(String label) {
         ProgressBar bar = new ProgressBar(label);
@@ -57,14 +63,7 @@ public final class Console {
         private void advanceTo(int newPercent) {
             if (terminal && newPercent > percent) {
                 percent = newPercent;
-                int filled = percent * BAR_WIDTH / 100;
-                out.printf(
-                        Locale.ROOT,
-                        "\r%s [%s%s] %3d%%",
-                        label,
-                        "#".repeat(filled),
-                        ".".repeat(BAR_WIDTH - filled),
-                        percent);
+                out.print("\r" + label + " " + bar(percent));
                 out.flush();
             }
         }

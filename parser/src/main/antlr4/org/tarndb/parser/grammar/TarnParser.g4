@@ -55,6 +55,7 @@ statement
     | setDatabase
     | setVariable
     | resetVariable
+    | showCatalog
     | showVariable
     | explain
     | checkpoint

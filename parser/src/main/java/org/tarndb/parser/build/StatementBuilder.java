@@ -1,7 +1,10 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 import org.antlr.v4.runtime.tree.RuleNode;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -36,6 +39,7 @@ import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
@@ -269,6 +273,16 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitBackup(TarnParser.BackupContext context) {
         return new Backup(LiteralBuilder.unquote(context.STRING()), source.position(context));
+    }
+
+    @Override
+    public Statement visitShowCatalog(TarnParser.ShowCatalogContext context) {
+        String keywords = context.children.stream()
+                .filter(TerminalNode.class::isInstance)
+                .map(keyword -> keyword.getText().toUpperCase(Locale.ROOT))
+                .collect(Collectors.joining("_"));
+        QualifiedName name = context.qualifiedName() == null ? null : builders.names.qualified(context.qualifiedName());
+        return new ShowCatalog(ShowCatalog.Kind.valueOf(keywords), name, source.position(context));
     }
 
     @Override

@@ -17,6 +17,11 @@ public final class SqlPrinter {
 
     private SqlPrinter() {}
 
+    /** Returns a string literal with the given value. */
+    public static String quoteLiteral(String value) {
+        return "'" + value.replace("'", "''") + "'";
+    }
+
     /** Returns the SQL text of a statement, without a semicolon. */
     public static String print(Statement statement) {
         SqlBuffer out = new SqlBuffer();

@@ -65,6 +65,7 @@ import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
@@ -471,6 +472,12 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     @Override
     public SqlBuffer visitBackup(Backup node) {
         return out.add("BACKUP TO ").string(node.directory());
+    }
+
+    @Override
+    public SqlBuffer visitShowCatalog(ShowCatalog node) {
+        out.add(node.kind().sql());
+        return node.name() == null ? out : out.add(" ").name(node.name());
     }
 
     @Override

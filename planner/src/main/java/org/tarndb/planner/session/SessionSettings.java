@@ -58,7 +58,8 @@ final class SessionSettings {
     SessionSettings(DefaultSession session, SessionInfo info) {
         this.session = session;
         this.info = info;
-        define("search_path", print(SearchPath.DEFAULT), () -> print(info().searchPath()), this::setSearchPath);
+        // The default is a constant because quoting names would load the parser before the first statement.
+        define("search_path", "\"$user\", public", () -> print(info().searchPath()), this::setSearchPath);
         define("timezone", "LOCAL", this::timeZone, this::setTimeZone);
         define(
                 "statement_timeout",

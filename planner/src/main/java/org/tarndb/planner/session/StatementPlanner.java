@@ -8,6 +8,7 @@ import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -26,6 +27,7 @@ import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.EnumCommands;
+import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -72,6 +74,9 @@ final class StatementPlanner {
             StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution);
             return new ExplainPlan(
                     node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
+        }
+        if (statement instanceof ShowCatalog node) {
+            return new ShowCatalogPlan(node, searchPath, database);
         }
         StatementPlan command = CommandPlanner.plan(statement);
         if (command == null) {

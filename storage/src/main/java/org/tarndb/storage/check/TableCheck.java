@@ -112,7 +112,7 @@ public final class TableCheck {
         Problems problems = new Problems();
         if (indexVersion == null) {
             problems.add("index has no tree");
-            return problems.result(def.name(), 0, "");
+            return problems.result(def.name(), 0, "index");
         }
         if (def.isPublic() && !indexVersion.isComplete()) {
             problems.add("index is active but incomplete");

@@ -145,6 +145,23 @@ public final class DirectoryCheck {
         end.tornTail().ifPresent(tail -> report.note(tail.describe()));
     }
 
+    /** Returns a line such as {@code index "i" on table "t": 2 entries}. */
+    private static String describe(TableDef table, CheckResult result) {
+        String kind = result.detail().split("[,;]", 2)[0];
+        String remarks = result.detail().substring(kind.length());
+        String subject = (kind.equals("rows") ? "" : kind + " \"" + result.object() + "\" on ") + "table \""
+                + table.name() + "\"";
+        return subject + ": "
+                + (kind.endsWith("index")
+                        ? count(result.entries(), "entry", "entries")
+                        : count(result.entries(), "row", "rows"))
+                + remarks;
+    }
+
+    private static String count(long number, String singular, String plural) {
+        return number + " " + (number == 1 ? singular : plural);
+    }
+
     private void checkRecovery(DatabaseFiles files, CheckpointStore checkpoints) {
         Recovery.RecoveredState recovered = Recovery.run(
                 env, files, checkpoints, SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid));
@@ -152,8 +169,7 @@ public final class DirectoryCheck {
         DatabaseVersion version = recovered.state().version();
         for (TableDef table : version.catalog().tables()) {
             for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {
-                String line = table.name() + ", " + result.object() + ": " + result.entries() + " entries, "
-                        + result.detail();
+                String line = describe(table, result);
                 if (result.isOk()) {
                     report.checked(line);
                 } else {

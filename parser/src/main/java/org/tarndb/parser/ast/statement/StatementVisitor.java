@@ -95,6 +95,8 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitSetVariable(SetVariable node);
 
+    R visitShowCatalog(ShowCatalog node);
+
     R visitShowSnapshots(ShowSnapshots node);
 
     R visitShowVariable(ShowVariable node);

@@ -1,0 +1,69 @@
+package org.tarndb.cli.shell;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.tarndb.cli.shell.output.Format;
+import org.tarndb.cli.shell.output.Output;
+import org.tarndb.cli.shell.output.ResultRows;
+import org.tarndb.cli.shell.output.Screen;
+
+/** The backslash commands that list and describe objects. */
+final class CatalogCommands {
+    private static final String BUILDS = """
+            SELECT index_name AS index, table_name AS table, lower(phase) AS phase, rows_done AS done,
+                rows_total AS total, rows_per_second AS "rows/s", coalesce(error, wait_reason, '') AS detail
+            FROM information_schema.tarn_index_builds ORDER BY id""";
+    /** A constraint or an index in the output of SHOW CREATE TABLE. */
+    private static final Pattern DETAIL =
+            Pattern.compile("(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT|(?:UNIQUE )?INDEX) .*?)[,;]?$");
+
+    private final Client client;
+    private final Output output;
+
+    CatalogCommands(Client client, Output output) {
+        this.client = client;
+        this.output = output;
+    }
+
+    void listRelations(String type, String pattern) throws SQLException, IOException {
+        ResultRows.Filter names = matching(pattern);
+        client.print("SHOW TABLES", row -> row.getString("type").equals(type) && names.accepts(row));
+    }
+
+    void listIndexes(String pattern) throws SQLException, IOException {
+        client.print("SHOW INDEXES", matching(pattern));
+    }
+
+    void listBuilds() throws SQLException, IOException {
+        client.print(BUILDS, row -> true);
+    }
+
+    /** Describes a table or view, or lists all of them if the name is empty. */
+    void describe(String name) throws SQLException, IOException {
+        client.print(name.isEmpty() ? "SHOW TABLES" : "DESCRIBE " + name, row -> true);
+        boolean readByPeople = output.format() == Format.TABLE || output.format() == Format.VERTICAL;
+        if (name.isEmpty() || !readByPeople || name.toLowerCase(Locale.ROOT).startsWith("information_schema.")) {
+            return;
+        }
+        List<String> script = client.strings("SHOW CREATE TABLE " + name);
+        StringJoiner details = new StringJoiner("\n    ", "Indexes and constraints:\n    ", "\n\n").setEmptyValue("");
+        DETAIL.matcher(String.join("\n", script)).results().forEach(match -> details.add(match.group(1)));
+        String text = script.get(0).startsWith("CREATE VIEW") ? script.get(0) + "\n\n" : details.toString();
+        output.write((out, screen) -> out.write(Screen.printable(text)));
+    }
+
+    /** Returns a filter for names with an optional schema and the wildcards {@code *} and {@code ?}. */
+    private static ResultRows.Filter matching(String glob) {
+        String regex =
+                Pattern.quote(glob.replace("\"", "")).replace("*", "\\E.*\\Q").replace("?", "\\E.\\Q");
+        Predicate<String> matches = Pattern.compile(regex, glob.contains("\"") ? 0 : Pattern.CASE_INSENSITIVE)
+                .asMatchPredicate();
+        return row -> glob.isEmpty()
+                || matches.test((glob.contains(".") ? row.getString("schema") + "." : "") + row.getString("name"));
+    }
+}

@@ -1,0 +1,236 @@
+package org.tarndb.cli.shell;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.io.Reader;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.shell.input.ScriptEntry;
+import org.tarndb.cli.shell.input.ScriptReader;
+import org.tarndb.cli.shell.output.Output;
+import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.cli.shell.output.ResultRows;
+import org.tarndb.cli.support.DatabaseUrl;
+import org.tarndb.jdbc.CopyStreams;
+import org.tarndb.jdbc.IndexBuildWatcher;
+import org.tarndb.planner.api.IndexBuildProgress;
+
+/** The shell's connection. It runs one statement at a time, which any thread may cancel. */
+final class Client implements AutoCloseable {
+    private static final String QUERY_CANCELED = "57014";
+    private static final String PUBLISH_PROGRESS = """
+            SELECT lower(phase) || ' ' || table_name, rows_done, rows_total, rows_per_second
+            FROM information_schema.tarn_publication_runs
+            WHERE publication_name IS NULL AND ended IS NULL
+            ORDER BY id DESC, rows_total - rows_done DESC NULLS LAST""";
+
+    /** An operation on a JDBC statement. */
+    @FunctionalInterface
+    interface Work {
+        void run(Statement statement) throws SQLException, IOException;
+    }
+
+    private final DatabaseUrl url;
+    private final Output output;
+    private final Connection connection;
+    private boolean inTransactionBlock;
+
+    private volatile CountDownLatch canceled = new CountDownLatch(1);
+    private volatile @Nullable Statement running;
+    private volatile @Nullable IndexBuildProgress build;
+
+    /** A second connection that reads progress while the first is busy. */
+    @GuardedBy("this")
+    private @Nullable Connection monitor;
+
+    Client(DatabaseUrl url, Output output) throws SQLException {
+        this.url = url;
+        this.output = output;
+        this.connection = url.connect();
+        printWarnings(connection.getWarnings());
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    boolean isInMemory() {
+        return url.isInMemory();
+    }
+
+    boolean inTransactionBlock() {
+        return inTransactionBlock;
+    }
+
+    /** Runs an operation that {@link #cancel} can stop. */
+    void run(Work work) throws SQLException, IOException {
+        try (Statement statement = connection.createStatement()) {
+            statement.setEscapeProcessing(false);
+            running = statement;
+            checkCanceled();
+            work.run(statement);
+        } finally {
+            running = null;
+        }
+    }
+
+    /** Prints the rows of a query that pass a filter. */
+    void print(String sql, ResultRows.Filter filter) throws SQLException, IOException {
+        run(statement -> output.print(new ResultRows(statement.executeQuery(sql), filter)));
+    }
+
+    /** Returns the first column of a query. */
+    List<String> strings(String sql) throws SQLException, IOException {
+        List<String> values = new ArrayList<>();
+        run(statement -> {
+            for (ResultSet rows = statement.executeQuery(sql); rows.next(); ) {
+                values.add(rows.getString(1));
+            }
+        });
+        return values;
+    }
+
+    /** Runs a statement of a script and prints its outcome. */
+    void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
+        if (Set.of("COMMIT", "END", "ROLLBACK", "ABORT").contains(entry.verb())
+                && !entry.words().contains("TO")) {
+            inTransactionBlock = false;
+        }
+        try (Reader data = entry.isCopyFromStdin() ? script.copyData() : null) {
+            run(statement -> {
+                if (entry.isCopyToStdout()) {
+                    copyOut(statement, entry);
+                    return;
+                }
+                if (data != null) {
+                    statement.unwrap(CopyStreams.class).setCopyInput(data);
+                }
+                executeAndPrint(statement, entry);
+            });
+        }
+        inTransactionBlock |= entry.verb().equals("BEGIN") || entry.verb().equals("START");
+    }
+
+    private void copyOut(Statement statement, ScriptEntry entry) throws SQLException, IOException {
+        output.write((out, screen) -> {
+            statement.unwrap(CopyStreams.class).setCopyOutput(out);
+            statement.execute(entry.text());
+        });
+    }
+
+    private void executeAndPrint(Statement statement, ScriptEntry entry) throws SQLException, IOException {
+        build = null;
+        statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> build = progress);
+        boolean hasRows;
+        try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : this::buildStatus)) {
+            hasRows = statement.execute(entry.text());
+        }
+        if (!connection.isValid(0)) {
+            output.status(entry.tag(0));
+            return;
+        }
+        if (hasRows) {
+            output.print(new ResultRows(statement.getResultSet(), row -> {
+                checkCanceled();
+                return true;
+            }));
+        } else {
+            output.status(entry.tag(statement.getLargeUpdateCount()));
+        }
+        // The warnings of an online build only repeat its progress.
+        if (build == null) {
+            printWarnings(statement.getWarnings());
+        }
+    }
+
+    private void printWarnings(@Nullable SQLWarning first) {
+        for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
+            output.notice("WARNING: " + warning.getMessage());
+        }
+    }
+
+    private Progress.@Nullable Status buildStatus() {
+        IndexBuildProgress progress = build;
+        if (progress == null) {
+            return null;
+        }
+        String label = progress.phase().toLowerCase(Locale.ROOT) + " " + progress.index()
+                + (progress.waitReason() == null
+                        ? ""
+                        : " (waiting for " + progress.waitReason().toLowerCase(Locale.ROOT) + ")");
+        return new Progress.Status(label, progress.rowsDone(), progress.rowsTotal(), progress.rowsPerSecond(), "rows");
+    }
+
+    private synchronized Progress.@Nullable Status publishStatus() throws SQLException {
+        if (!connection.isValid(0)) {
+            return null;
+        }
+        if (monitor == null) {
+            monitor = url.connect();
+        }
+        try (Statement statement = monitor.createStatement();
+                ResultSet run = statement.executeQuery(PUBLISH_PROGRESS)) {
+            return run.next()
+                    ? new Progress.Status(run.getString(1), run.getLong(2), run.getLong(3), run.getLong(4), "rows")
+                    : null;
+        }
+    }
+
+    /** Stops all work until {@link #resume}, and returns whether a statement was running. */
+    boolean cancel() {
+        canceled.countDown();
+        Statement statement = running;
+        try {
+            if (statement != null) {
+                statement.cancel();
+            }
+        } catch (SQLException e) {
+            // The statement has just finished.
+        }
+        return statement != null;
+    }
+
+    void resume() {
+        canceled = new CountDownLatch(1);
+    }
+
+    boolean isCanceled() {
+        return canceled.getCount() == 0;
+    }
+
+    void checkCanceled() throws SQLException {
+        if (isCanceled()) {
+            throw new SQLException("canceling statement due to user request", QUERY_CANCELED);
+        }
+    }
+
+    /** Waits for {@link #cancel}, and returns false if the time elapses first. */
+    boolean awaitCancel(long millis) {
+        try {
+            return canceled.await(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    @Override
+    public synchronized void close() throws SQLException {
+        try (connection;
+                Connection second = monitor) {
+            if (inTransactionBlock) {
+                output.notice("WARNING: the open transaction was rolled back");
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package org.tarndb.cli.shell;
+
+import java.time.Month;
+import java.time.Year;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The column types that a CSV import can infer. A type is chosen only if it loses no information. */
+enum InferredType {
+    /** The type of a column in which all values so far were empty. */
+    UNKNOWN,
+    BOOLEAN,
+    BIGINT,
+    NUMERIC,
+    DATE,
+    TIME,
+    TIMESTAMP,
+    TIMESTAMPTZ,
+    UUID,
+    TEXT;
+
+    private static final String DATE_SYNTAX = "\\d{4}-(?:0[1-9]|1[0-2])-[0-3]\\d";
+    private static final String TIME_SYNTAX = "(?:[01]\\d|2[0-3]):[0-5]\\d(?::[0-5]\\d(?:\\.\\d{1,6})?)?";
+    /** Excludes leading zeros and plus signs, which indicate postal codes or telephone numbers. */
+    private static final Pattern NUMBER_TEXT =
+            Pattern.compile("-?(?:(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?|\\.\\d{1,999})(?:[eE][+-]?\\d{1,3})?");
+
+    private static final Pattern TIME_TEXT = Pattern.compile(TIME_SYNTAX);
+    private static final Pattern TIMESTAMP_TEXT = Pattern.compile(DATE_SYNTAX + "(?:[ T]" + TIME_SYNTAX + ")?");
+    private static final Pattern TIMESTAMPTZ_TEXT =
+            Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX + "(?:Z|[+-](?:0\\d|1[0-5])(?::?[0-5]\\d)?)");
+    private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    /** Returns the narrowest type that holds all values of this type and another value. */
+    InferredType widen(String value) {
+        if (value.isEmpty() || accepts(value)) {
+            return this;
+        }
+        return switch (this) {
+            case UNKNOWN ->
+                Arrays.stream(values())
+                        .filter(type -> type.accepts(value))
+                        .findFirst()
+                        .orElseThrow();
+            case BIGINT -> NUMERIC.widen(value);
+            case DATE -> TIMESTAMP.widen(value);
+            default -> TEXT;
+        };
+    }
+
+    String sql() {
+        return this == UNKNOWN ? "text" : name().toLowerCase(Locale.ROOT);
+    }
+
+    private boolean accepts(String value) {
+        return switch (this) {
+            case UNKNOWN -> false;
+            case BOOLEAN ->
+                value.equalsIgnoreCase("true")
+                        || value.equalsIgnoreCase("false")
+                        || value.equals("t")
+                        || value.equals("f");
+            case BIGINT -> isLong(value);
+            case NUMERIC -> NUMBER_TEXT.matcher(value).matches();
+            case DATE -> value.length() == "yyyy-mm-dd".length() && TIMESTAMP.accepts(value);
+            case TIME -> TIME_TEXT.matcher(value).matches();
+            case TIMESTAMP -> TIMESTAMP_TEXT.matcher(value).matches() && dayExists(value);
+            case TIMESTAMPTZ -> TIMESTAMPTZ_TEXT.matcher(value).matches() && dayExists(value);
+            case UUID -> UUID_TEXT.matcher(value).matches();
+            case TEXT -> true;
+        };
+    }
+
+    private static boolean isLong(String value) {
+        try {
+            return Long.toString(Long.parseLong(value)).equals(value);
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    private static boolean dayExists(String date) {
+        int year = Integer.parseInt(date, 0, 4, 10);
+        int day = Integer.parseInt(date, 8, 10, 10);
+        return year > 0
+                && day > 0
+                && day <= Month.of(Integer.parseInt(date, 5, 7, 10)).length(Year.isLeap(year));
+    }
+}

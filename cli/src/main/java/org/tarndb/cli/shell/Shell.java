@@ -1,0 +1,258 @@
+package org.tarndb.cli.shell;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Locale;
+import org.jline.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.shell.input.LineEditor;
+import org.tarndb.cli.shell.input.LineSource;
+import org.tarndb.cli.shell.input.ScriptEntry;
+import org.tarndb.cli.shell.input.ScriptReader;
+import org.tarndb.cli.shell.output.Format;
+import org.tarndb.cli.shell.output.Output;
+import org.tarndb.cli.support.Commands;
+import picocli.CommandLine.ExitCode;
+
+/** The interpreter for scripts and typed input. */
+final class Shell {
+    /** The conventional exit code after SIGINT. */
+    static final int INTERRUPTED = 130;
+
+    private static final int MAX_SCRIPT_DEPTH = 32;
+
+    private interface Action {
+        void run() throws SQLException, IOException;
+    }
+
+    private final Client client;
+    private final Output output;
+    private final CatalogCommands catalog;
+    private final LineSource standardInput;
+    private final boolean continueOnError;
+
+    private boolean timing;
+    private boolean failed;
+    private boolean quit;
+    private int scriptDepth;
+    private @Nullable ScriptEntry previous;
+    private @Nullable String restrictKey;
+
+    Shell(Client client, Output output, LineSource standardInput, boolean continueOnError) {
+        this.client = client;
+        this.output = output;
+        this.catalog = new CatalogCommands(client, output);
+        this.standardInput = standardInput;
+        this.continueOnError = continueOnError;
+    }
+
+    int exitCode() {
+        if (client.isCanceled()) {
+            return INTERRUPTED;
+        }
+        return failed ? ExitCode.SOFTWARE : ExitCode.OK;
+    }
+
+    /** Reads and runs typed input until the user quits. */
+    void interact(Terminal terminal) throws SQLException, IOException {
+        terminal.handle(Terminal.Signal.INT, signal -> {
+            terminal.writer().append('\r').flush(); // The next output overwrites the echoed "^C".
+            client.cancel();
+        });
+        LineEditor editor = new LineEditor(
+                terminal,
+                client.connection(),
+                Arrays.stream(MetaCommand.values()).map(MetaCommand::spelling).toList());
+        output.status("Tarn " + client.connection().getMetaData().getDatabaseProductVersion()
+                + (client.isInMemory() ? ", in memory (nothing is saved)" : "") + ". Type \\? for help, \\q to quit.");
+        ScriptEntry unfinished = null;
+        while (!quit && client.connection().isValid(0)) {
+            String text = editor.read(
+                    client.inTransactionBlock() ? "tarn=*> " : "tarn=> ",
+                    unfinished == null ? "" : unfinished.text() + "\n");
+            if (text == null) {
+                return;
+            }
+            client.resume();
+            failed = false;
+            ScriptReader script = new ScriptReader(LineSource.of(text), editor::readData);
+            runEntries(script, null);
+            // A statement that was interrupted by a command returns to the editor.
+            unfinished = script.takeStatement();
+        }
+    }
+
+    /** Runs the text of a {@code -c} option. */
+    void runText(String text) {
+        runScript(new ScriptReader(LineSource.of(text), standardInput), null);
+    }
+
+    /** Runs a file, or standard input if the name is {@code -}. */
+    void runFile(String name) {
+        if (name.equals("-")) {
+            runScript(new ScriptReader(standardInput, null), "<stdin>");
+        } else {
+            attempt(() -> include(name), null, 0, null);
+        }
+    }
+
+    private void include(String name) throws IOException {
+        if (scriptDepth == MAX_SCRIPT_DEPTH) {
+            throw new IllegalArgumentException("scripts are nested too deeply");
+        }
+        scriptDepth++;
+        try (InputStream in = Files.newInputStream(Commands.expandHome(name))) {
+            runScript(new ScriptReader(LineSource.of(in), null), name);
+        } finally {
+            scriptDepth--;
+            restrictKey = null; // A dump that fails never reaches its last line.
+        }
+    }
+
+    private void runScript(ScriptReader script, @Nullable String name) {
+        runEntries(script, name);
+        ScriptEntry last = script.takeStatement();
+        if (last != null) {
+            runEntry(last, script, name);
+        }
+    }
+
+    private void runEntries(ScriptReader script, @Nullable String name) {
+        try {
+            while (!isStopped()) {
+                ScriptEntry entry = script.next();
+                if (entry == null) {
+                    return;
+                }
+                runEntry(entry, script, name);
+            }
+        } catch (IOException e) {
+            failed = true;
+            output.error(e, name, script.line(), null);
+            script.takeStatement(); // A partly read statement must not run.
+        }
+    }
+
+    private boolean isStopped() {
+        return quit || client.isCanceled() || (failed && !continueOnError);
+    }
+
+    /** Runs a statement or command, and returns whether it succeeded. */
+    private boolean runEntry(ScriptEntry entry, ScriptReader script, @Nullable String name) {
+        if (entry.isCommand()) {
+            return attempt(() -> runCommand(MetaCommand.parse(entry.text()), script, name), name, entry.line(), null);
+        }
+        previous = entry;
+        return attempt(() -> timed(() -> client.execute(entry, script)), name, entry.line(), entry.text());
+    }
+
+    private boolean attempt(Action action, @Nullable String name, int line, @Nullable String sql) {
+        if (isStopped()) {
+            return false;
+        }
+        try {
+            action.run();
+            return true;
+        } catch (SQLException | IOException | IllegalArgumentException e) {
+            failed = true;
+            if (Commands.isBrokenPipe(e)) {
+                quit = true;
+            } else {
+                output.error(e, name, line, sql);
+            }
+            return false;
+        }
+    }
+
+    private void timed(Action action) throws SQLException, IOException {
+        long startNanos = System.nanoTime();
+        action.run();
+        if (timing) {
+            output.notice(String.format(Locale.ROOT, "Time: %,.3f ms", (System.nanoTime() - startNanos) / 1e6));
+        }
+    }
+
+    private void runCommand(MetaCommand.Call call, ScriptReader script, @Nullable String name)
+            throws SQLException, IOException {
+        if (restrictKey != null && call.command() != MetaCommand.UNRESTRICT) {
+            throw new IllegalArgumentException("backslash commands are restricted; only \\unrestrict is allowed");
+        }
+        String first = call.argument(0, "");
+        switch (call.command()) {
+            case HELP -> output.echo(MetaCommand.help());
+            case Q -> quit = true;
+            case D -> catalog.describe(first);
+            case DT -> catalog.listRelations("table", first);
+            case DV -> catalog.listRelations("view", first);
+            case DI -> catalog.listIndexes(first);
+            case BUILDS -> catalog.listBuilds();
+            case IMPORT -> timed(new CsvImport(client, output, Commands.expandHome(first), call.argument(1, ""))::run);
+            case I -> include(first);
+            case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
+            case G -> runEntry(currentStatement(script), script, name);
+            case WATCH -> watch(call, script, name);
+            case FORMAT -> output.setFormat(format(first));
+            case X -> output.setExpanded(toggle("Expanded display", call, output.format() == Format.VERTICAL));
+            case TIMING -> timing = toggle("Timing", call, timing);
+            case PAGER -> output.setPaging(toggle("Pager", call, output.isPaging()));
+            case ECHO -> output.echo(String.join(" ", call.arguments()));
+            case RESTRICT -> restrictKey = first;
+            case UNRESTRICT -> unrestrict(first);
+        }
+    }
+
+    private static Format format(String name) {
+        return Arrays.stream(Format.values())
+                .filter(format -> format.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(MetaCommand.FORMAT::usageError);
+    }
+
+    private boolean toggle(String setting, MetaCommand.Call call, boolean current) throws IOException {
+        boolean value = call.toggle(current);
+        output.status(setting + (value ? " is on." : " is off."));
+        return value;
+    }
+
+    private void unrestrict(String key) {
+        if (!key.equals(restrictKey)) {
+            throw new IllegalArgumentException("the key does not match a preceding \\restrict");
+        }
+        restrictKey = null;
+    }
+
+    private ScriptEntry currentStatement(ScriptReader script) {
+        ScriptEntry unfinished = script.takeStatement();
+        ScriptEntry entry = unfinished == null ? previous : unfinished;
+        if (entry == null) {
+            throw new IllegalArgumentException("there is no statement to run");
+        }
+        return entry;
+    }
+
+    private void watch(MetaCommand.Call call, ScriptReader script, @Nullable String name) throws IOException {
+        ScriptEntry entry = currentStatement(script);
+        String seconds = call.argument(0, "2");
+        String count = call.argument(1, "0");
+        if (!seconds.matches("\\d*\\.?\\d+") || !count.matches("\\d{1,18}")) {
+            throw MetaCommand.WATCH.usageError();
+        }
+        long intervalMillis = Math.round(Double.parseDouble(seconds) * 1000);
+        long remaining = Long.parseLong(count);
+        boolean paging = output.isPaging();
+        output.setPaging(false);
+        try {
+            do {
+                output.status(
+                        String.format(Locale.ROOT, "%tT (every %s s)", LocalTime.now(ZoneId.systemDefault()), seconds));
+            } while (runEntry(entry, script, name) && --remaining != 0 && !client.awaitCancel(intervalMillis));
+        } finally {
+            output.setPaging(paging);
+        }
+    }
+}

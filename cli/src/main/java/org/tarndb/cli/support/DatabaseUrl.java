@@ -1,0 +1,54 @@
+package org.tarndb.cli.support;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import org.tarndb.jdbc.TarnDriver;
+
+/** The JDBC URL of a database that is named on the command line. */
+public record DatabaseUrl(String url) {
+    /** The address of a new in-memory database. */
+    public static final String IN_MEMORY = "mem:";
+
+    private static final String PREFIX = "jdbc:tarn:";
+
+    /** Converts a URL or a directory. */
+    public static DatabaseUrl of(String argument) {
+        String url = argument.startsWith("jdbc:") ? argument : PREFIX + argument;
+        String anonymous = PREFIX + IN_MEMORY;
+        if (url.equals(anonymous) || url.startsWith(anonymous + ";")) {
+            // The shell's monitoring connection can reach only a database that has a name.
+            url = anonymous + "shell-" + System.nanoTime() + url.substring(anonymous.length());
+        }
+        return new DatabaseUrl(url);
+    }
+
+    /** Returns a URL that lets SQL access some locations, unless the user has chosen them already. */
+    public DatabaseUrl allowing(String locations) {
+        return withDefault("allowed_locations", locations);
+    }
+
+    /** Returns a URL that fails to connect if the database does not exist. */
+    public DatabaseUrl existing() {
+        return withDefault("create", "false");
+    }
+
+    private DatabaseUrl withDefault(String property, String value) {
+        String prefix = ";" + property + "=";
+        boolean isSet = url.toLowerCase(Locale.ROOT).replace(" ", "").contains(prefix);
+        return isSet ? this : new DatabaseUrl(url + prefix + value);
+    }
+
+    public boolean isInMemory() {
+        return url.startsWith(PREFIX + IN_MEMORY);
+    }
+
+    /** Opens a connection. DriverManager would delay it by loading every driver on the class path. */
+    public Connection connect() throws SQLException {
+        Connection connection = new TarnDriver().connect(url, null);
+        if (connection == null) {
+            throw new SQLException("URL does not start with \"" + PREFIX + "\"", "08001");
+        }
+        return connection;
+    }
+}

@@ -1,0 +1,31 @@
+package org.tarndb.parser.ast.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/**
+ * A statement that describes catalog objects, such as {@code SHOW TABLES} or {@code DESCRIBE table}.
+ *
+ * @param name the table or view, or null if the statement applies to the whole database
+ */
+public record ShowCatalog(Kind kind, @Nullable QualifiedName name, Position position) implements Statement {
+    /** The statement's keywords. */
+    public enum Kind {
+        SHOW_TABLES,
+        SHOW_INDEXES,
+        DESCRIBE,
+        SHOW_CREATE_TABLE,
+        SHOW_CREATE_VIEW,
+        SHOW_CREATE_DATABASE;
+
+        public String sql() {
+            return name().replace('_', ' ');
+        }
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitShowCatalog(this);
+    }
+}

@@ -1,0 +1,250 @@
+package org.tarndb.planner.command.show;
+
+import static java.util.Objects.requireNonNull;
+import static org.tarndb.parser.Identifiers.quote;
+import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The SQL text of individual catalog objects. Names are schema-qualified, and statements have no semicolon. */
+final class DdlGenerator {
+    private final Catalog catalog;
+
+    DdlGenerator(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    static String name(SchemaObject object) {
+        return sibling(object, object.name().name());
+    }
+
+    /** Qualifies a name with the schema of an object. */
+    private static String sibling(SchemaObject object, String name) {
+        return (object.name().isTemporary() ? "pg_temp" : quote(object.name().schema())) + "." + quote(name);
+    }
+
+    static String createType(TypeDef type) {
+        return "CREATE TYPE " + name(type) + " AS ENUM "
+                + list(type.definition().labels().stream().map(SqlPrinter::quoteLiteral));
+    }
+
+    static String createSequence(SequenceDef sequence) {
+        return "CREATE SEQUENCE " + name(sequence) + " AS " + sequence.options().type()
+                + sequenceOptions(sequence.options());
+    }
+
+    private static String sequenceOptions(SequenceOptions options) {
+        boolean ascending = options.increment() > 0;
+        return (options.increment() == 1 ? "" : " INCREMENT BY " + options.increment())
+                + (ascending && options.min() == 1 ? "" : " MINVALUE " + options.min())
+                + (ascending && options.max() == Numbers.max(options.type().kind()) ? "" : " MAXVALUE " + options.max())
+                + (ascending && options.start() == options.min() ? "" : " START WITH " + options.start())
+                + (options.cache() == 1 ? "" : " CACHE " + options.cache())
+                + (options.cycle() ? " CYCLE" : "");
+    }
+
+    /** Returns CREATE TABLE with the given column definitions, the primary key and the check constraints. */
+    String createTable(TableDef table, List<ColumnDef> columns) {
+        StringJoiner elements = new StringJoiner(",\n    ", " (\n    ", "\n)");
+        columns.forEach(column -> elements.add(column(table, column)));
+        if (table.hasPrimaryKey()) {
+            elements.add(constraint(table.primaryKeyName()) + primaryKey(table));
+        }
+        table.checks().forEach(check -> elements.add(constraint(check.name()) + "CHECK (" + check.sql() + ")"));
+        return "CREATE TABLE " + name(table) + elements;
+    }
+
+    private String column(TableDef table, ColumnDef column) {
+        String definition = quote(column.name()) + " " + type(column.type()) + (column.nullable() ? "" : " NOT NULL");
+        String source = valueSource(column);
+        if (source == null) {
+            return definition;
+        }
+        if (column.isIdentity()) {
+            SequenceDef sequence = requireNonNull(catalog.sequenceOf(table, column.name()));
+            return definition + " " + source + " (SEQUENCE NAME " + name(sequence) + sequenceOptions(sequence.options())
+                    + ")";
+        }
+        return definition + (column.isGenerated() ? " " + source : defaultClause(source));
+    }
+
+    private static String type(SqlType type) {
+        if (type.kind() == TypeKind.ARRAY) {
+            return type(type.element()) + "[]";
+        }
+        return type.kind() == TypeKind.ENUM ? name(new TypeDef(type.enumDef())) : type.toString();
+    }
+
+    /** Returns a column's default expression or GENERATED clause, or null if it has neither. */
+    static @Nullable String valueSource(ColumnDef column) {
+        return switch (column.generation()) {
+            case NONE -> column.defaultSql();
+            case IDENTITY_BY_DEFAULT -> "GENERATED BY DEFAULT AS IDENTITY";
+            case IDENTITY_ALWAYS -> "GENERATED ALWAYS AS IDENTITY";
+            case STORED -> "GENERATED ALWAYS AS (" + column.defaultSql() + ") STORED";
+        };
+    }
+
+    /** A default that is a predicate needs parentheses, and every predicate contains a space. */
+    static String defaultClause(String sql) {
+        return " DEFAULT " + (sql.contains(" ") ? "(" + sql + ")" : sql);
+    }
+
+    static String primaryKey(TableDef table) {
+        return "PRIMARY KEY " + columns(table, table.primaryKey());
+    }
+
+    static String createView(ViewDef view) {
+        return "CREATE VIEW " + name(view) + " " + columnNames(view.columns().stream()) + " AS\n    " + view.sql();
+    }
+
+    /** Returns the statement that creates an index or a unique constraint. An unfinished build starts again. */
+    static String createIndex(TableDef table, IndexDef index) {
+        IndexShape shape = index.shape();
+        String build = index.isPublic() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
+        if (index.isUniqueConstraint()) {
+            return addConstraint(table, index.name()) + "UNIQUE" + nullTreatment(shape) + " "
+                    + indexColumns(table, shape) + build;
+        }
+        return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
+                + " " + shape(table, shape) + build;
+    }
+
+    static String shape(TableDef table, IndexShape shape) {
+        return indexColumns(table, shape)
+                + nullTreatment(shape)
+                + (shape.predicate() == null ? "" : " WHERE " + shape.predicate());
+    }
+
+    private static String nullTreatment(IndexShape shape) {
+        return shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT";
+    }
+
+    private static String indexColumns(TableDef table, IndexShape shape) {
+        return list(shape.columns().stream().map(part -> keyPart(table, part)))
+                + (shape.included().isEmpty() ? "" : " INCLUDE " + columns(table, shape.included()));
+    }
+
+    private static String keyPart(TableDef table, IndexColumn part) {
+        String key = part.isExpression()
+                ? "(" + part.expression() + ")"
+                : quote(table.columns().get(part.ordinal()).name());
+        String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
+        return key + (part.descending() ? " DESC" : "") + (part.nullsFirst() == part.descending() ? "" : nulls);
+    }
+
+    String addForeignKey(TableDef table, ForeignKeyDef key) {
+        TableDef parent = requireNonNull(catalog.table(key.referencedTableId()));
+        List<Integer> referenced = key.referencesPrimaryKey()
+                ? parent.primaryKey()
+                : requireNonNull(parent.index(key.referencedIndexId())).columns().stream()
+                        .map(IndexColumn::ordinal)
+                        .toList();
+        return addConstraint(table, key.name()) + "FOREIGN KEY " + columns(table, key.columns())
+                + " REFERENCES " + name(parent) + " " + columns(parent, referenced)
+                + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
+                + (key.deferrable() ? " DEFERRABLE" : "") + (key.initiallyDeferred() ? " INITIALLY DEFERRED" : "")
+                + (key.isPublic() ? "" : " ONLINE NOWAIT");
+    }
+
+    private static String action(String event, ReferentialAction action) {
+        return action == ReferentialAction.NO_ACTION ? "" : " ON " + event + " " + action.sql();
+    }
+
+    private static String addConstraint(TableDef table, String name) {
+        return "ALTER TABLE " + name(table) + " ADD " + constraint(name);
+    }
+
+    private static String constraint(String name) {
+        return "CONSTRAINT " + quote(name) + " ";
+    }
+
+    /** Returns the name of an object in the form that COMMENT ON and OWNED BY expect. */
+    String address(ObjectAddress address) {
+        if (address.kind() == ObjectKind.SCHEMA) {
+            return quote(address.name());
+        }
+        SchemaObject object = requireNonNull(catalog.object(address.id()));
+        return switch (address.kind()) {
+            case COLUMN -> name(object) + "." + quote(address.name());
+            case CONSTRAINT -> quote(address.name()) + " ON " + name(object);
+            case INDEX -> sibling(object, address.name());
+            default -> name(object);
+        };
+    }
+
+    String createPublication(PublicationDef publication) {
+        List<TableDef> tables = publication.tableIds().stream()
+                .map(id -> requireNonNull(catalog.table(id)))
+                .toList();
+        String location = publication.location();
+        if (publication.isParent() && tables.size() == 1) {
+            // The other tables were dropped. A new publication of one table would not use a subdirectory.
+            String subdirectory = "/" + tables.get(0).name().name().toLowerCase(Locale.ROOT);
+            location = location.replaceFirst("/?(?=\\?|$)", Matcher.quoteReplacement(subdirectory));
+        }
+        StringJoiner retention = new StringJoiner(" AND ", " RETAIN ", "").setEmptyValue("");
+        if (publication.keepVersions() > 0) {
+            retention.add(publication.keepVersions() + " VERSIONS");
+        }
+        if (publication.keepMillis() > 0) {
+            retention.add(interval(publication.keepMillis()));
+        }
+        return "CREATE PUBLICATION " + quote(publication.name()) + " FOR TABLE "
+                + tables.stream().map(DdlGenerator::name).collect(Collectors.joining(", "))
+                + " TO " + quoteLiteral(location) + " EVERY " + interval(publication.everyMillis()) + retention
+                + options(" WITH ", publication.options());
+    }
+
+    private static String interval(long millis) {
+        return "INTERVAL '" + Interval.ofMicros(millis * 1000) + "'";
+    }
+
+    /** Returns a prefix and an option list, or an empty string if there are no options. */
+    static String options(String prefix, Map<String, String> options) {
+        Stream<String> items = options.entrySet().stream()
+                .map(option ->
+                        quote(option.getKey().toLowerCase(Locale.ROOT)) + " = " + quoteLiteral(option.getValue()));
+        return options.isEmpty() ? "" : prefix + list(items);
+    }
+
+    private static String columns(TableDef table, List<Integer> ordinals) {
+        return columnNames(ordinals.stream().map(table.columns()::get));
+    }
+
+    static String columnNames(Stream<ColumnDef> columns) {
+        return list(columns.map(column -> quote(column.name())));
+    }
+
+    private static String list(Stream<String> items) {
+        return items.collect(Collectors.joining(", ", "(", ")"));
+    }
+}
