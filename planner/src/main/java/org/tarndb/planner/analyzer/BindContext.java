@@ -95,7 +95,7 @@ public final class BindContext {
         return locksRows;
     }
 
-    /** Returns whether the statement uses a sequence or changes the session, so that its timing matters. */
+    /** Returns whether the statement uses a sequence or changes the session, and therefore must not run lazily. */
     public boolean isStateful() {
         return stateful;
     }
@@ -105,7 +105,10 @@ public final class BindContext {
         locksRows = true;
     }
 
-    /** Analyzes SQL from the catalog, whose names neither use the statement's search path nor count as its references. */
+    /**
+     * Analyzes SQL that is stored in the catalog, such as a view definition. Its names are resolved in the default
+     * schema and are not added to {@link #references}.
+     */
     public <T> T inStoredSql(Supplier<T> analysis) {
         NameResolver outerNames = names;
         References outerReferences = references;

@@ -17,7 +17,7 @@ public enum CallKind {
     WINDOW("window functions", ErrorCode.WINDOWING_ERROR),
     SET_RETURNING("set-returning functions", ErrorCode.FEATURE_NOT_SUPPORTED);
 
-    /** The name of the place inside an aggregate call, for {@link #notAllowedIn}. */
+    /** The clause name that {@link #notAllowedIn} expects for the arguments of an aggregate call. */
     public static final String AGGREGATE_ARGUMENTS = "the arguments of an aggregate function";
 
     private final String description;

@@ -102,8 +102,8 @@ public final class Coercer {
     }
 
     /**
-     * Types an untyped value that is compared with, or stored in, a value of another type. An integer parameter becomes
-     * BIGINT, so that one plan serves values of all sizes.
+     * Infers the type of an untyped value from the type that it is compared with or stored in. An integer parameter
+     * becomes BIGINT, so that one plan serves values of all sizes.
      */
     Expr resolveLike(Expr expr, SqlType other) {
         if (!isUnknown(expr)) {
@@ -125,7 +125,7 @@ public final class Coercer {
         return StatementErrors.locate(node, () -> coerce(expr, type));
     }
 
-    /** Checks that a value can be stored in a column. The conversion to the column's type is left to the writer. */
+    /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr expr, ColumnDef target, Node node) {
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
@@ -155,7 +155,7 @@ public final class Coercer {
         return exprs.stream().map(expr -> coerce(expr, type)).toList();
     }
 
-    /** Prepares a value for sorting or duplicate elimination. */
+    /** Resolves the type of a sort or grouping key. Throws UNDEFINED_FUNCTION if the type cannot be compared. */
     public Expr comparable(Expr expr, Node node) {
         Expr typed = resolve(expr);
         if (!typed.type().isComparable()) {

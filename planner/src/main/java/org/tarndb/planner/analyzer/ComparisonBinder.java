@@ -261,7 +261,10 @@ final class ComparisonBinder {
         return fields;
     }
 
-    /** Builds a comparison over a row that holds the operands, followed by a candidate. */
+    /**
+     * Builds the comparison for ANY or ALL. Its input row holds the left operands, followed by one subquery row or
+     * array element.
+     */
     private Expr test(String operator, List<Expr> operands, List<SqlType> candidate) {
         return compareRows(
                 operator, Exprs.columns(Exprs.types(operands), 0), Exprs.columns(candidate, operands.size()));

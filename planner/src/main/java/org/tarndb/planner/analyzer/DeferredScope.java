@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.planner.expr.Expr;
 
-/** A scope that asks for the query analyzer's scope only if an expression needs it, so that Calcite is loaded late. */
+/** A scope that creates the full query scope only for a subquery or a non-scalar call, which avoids loading Calcite. */
 public record DeferredScope(RowScope row, Supplier<Scope> full) implements Scope {
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {

@@ -30,7 +30,10 @@ import org.tarndb.storage.type.SqlType;
  * in a {@link Scope}, and functions and operators in the {@link FunctionRegistry}. Not thread-safe.
  */
 public final class ExpressionBinder {
-    /** The FROM item whose only column is {@code merge_action()}. The NUL keeps it apart from user names. */
+    /**
+     * The name of a hidden FROM item that holds {@code merge_action()}. The NUL character prevents clashes with user
+     * names.
+     */
     public static final String MERGE_ACTION = "\0merge_action";
 
     private final BindContext context;
@@ -63,7 +66,7 @@ public final class ExpressionBinder {
         return bind(node, SqlType.BOOLEAN);
     }
 
-    /** Binds a value, or DEFAULT, that is stored in a column. The writer must still convert it to the column's type. */
+    /** Binds a value, or DEFAULT, that is stored in a column. It is converted to the column's type during execution. */
     public Expr bindAssigned(Expression node, ColumnDef target) {
         return node instanceof DefaultValue
                 ? DefaultBinder.bind(target, context)

@@ -232,13 +232,13 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitCaseExpression(CaseExpression node) {
         if (node.operand() == null) {
-            return choose(node, null);
+            return bindCase(node, null);
         }
         Expr operand = coercer.resolve(binder.bindConditional(node.operand(), "CASE"));
-        return ComparisonBinder.reuse(operand, value -> choose(node, value));
+        return ComparisonBinder.reuse(operand, value -> bindCase(node, value));
     }
 
-    private Expr choose(CaseExpression node, @Nullable Expr operand) {
+    private Expr bindCase(CaseExpression node, @Nullable Expr operand) {
         List<Expr> conditions = new ArrayList<>();
         List<Expr> results = new ArrayList<>();
         for (CaseExpression.WhenClause branch : node.branches()) {

@@ -38,7 +38,9 @@ public interface QueryPlanner {
     /** Makes the WITH clause of a data-modifying statement visible to all later calls. */
     void with(With with);
 
-    /** A callback that binds the outputs of a source. If it is called more than once, the last call counts. */
+    /**
+     * A callback that binds the outputs of a source. It is called again if the fast path falls back to the optimizer.
+     */
     @FunctionalInterface
     interface SourceColumns {
         List<Expr> bind(RowScope from, ExpressionBinder binder);

@@ -179,7 +179,10 @@ public final class RowScope implements Scope {
         return columns;
     }
 
-    /** Replaces the two columns that a USING clause compares with one column at a position of {@code *}. */
+    /**
+     * Replaces the two columns that a USING clause compares with one column. {@code position} is its index in
+     * {@code SELECT *}.
+     */
     public void merge(OutputColumn left, OutputColumn right, OutputColumn merged, int position) {
         visible.remove(left);
         visible.remove(right);

@@ -37,14 +37,14 @@ public final class StatementErrors {
                 .withPosition(error.line(), error.column());
     }
 
-    /** Gives an error the position of a node unless it has one. */
+    /** Adds a node's position to an error, unless the error already has a position or reports a cancellation. */
     public static TarnException locate(Node node, TarnException error) {
         return error.position() != null || error.code().sqlState().equals(ErrorCode.QUERY_CANCELED.sqlState())
                 ? error
                 : error.withPosition(node.position().line(), node.position().column());
     }
 
-    /** Runs a step whose errors concern a node. */
+    /** Runs a step and adds a node's position to any error that the step throws. */
     public static <T> T locate(Node node, Supplier<T> step) {
         try {
             return step.get();

@@ -9,7 +9,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 
 /**
- * The surroundings of a query.
+ * The context in which a query is analyzed.
  *
  * @param outer the row of the enclosing query, or null at the top level
  * @param commonTables the visible common table expressions by name

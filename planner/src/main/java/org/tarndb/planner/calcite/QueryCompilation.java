@@ -129,7 +129,7 @@ public final class QueryCompilation implements QueryPlanner {
         return workTables++;
     }
 
-    /** Counts a relation against the limit that stops views and common table expressions from multiplying. */
+    /** Counts a relation and returns the total. The total is limited because nested views can expand exponentially. */
     int countRelation() {
         context.cancellation().throwIfCancelled();
         BindContext.checkLimit(++relations, BindContext.MAX_EXPANSION, "relational operations");

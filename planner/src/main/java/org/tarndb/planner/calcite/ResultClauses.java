@@ -108,7 +108,9 @@ final class ResultClauses {
         return new AnalyzedQuery(sortAndLimit(rel, keys, locks), columns);
     }
 
-    /** Computes a select item before the sort if it must be, and otherwise only for the final rows, in their final order. */
+    /**
+     * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after LIMIT.
+     */
     private Expr project(Expr item, boolean isSortKey, Projection input) {
         if (isSortKey) {
             return input.reference(item);

@@ -55,9 +55,9 @@ final class SelectAnalyzer {
         List<Expr> needed = new ArrayList<>(result.expressions());
         needed.addAll(List.of(having, qualify));
         calls.ofKind(CallKind.WINDOW).forEach(call -> needed.addAll(call.inputs()));
-        Set<BoundCall> groupedSets = calls.usedBy(grouping == null ? List.of() : grouping.keys());
+        Set<BoundCall> callsInKeys = calls.usedBy(grouping == null ? List.of() : grouping.keys());
         calls.ofKind(CallKind.SET_RETURNING).stream()
-                .filter(call -> !groupedSets.contains(call))
+                .filter(call -> !callsInKeys.contains(call))
                 .forEach(call -> needed.addAll(call.inputs()));
         if (grouping != null) {
             aggregate(grouping, needed);

@@ -92,7 +92,7 @@ final class SelectPipeline {
         }
     }
 
-    /** Builds a node of our own, because Calcite's aggregation cannot hold repeated grouping sets. */
+    /** Builds an {@link OperatorRel}, because Calcite's aggregation cannot hold repeated grouping sets. */
     private RelNode groupingSets(Grouping grouping, List<Integer> keys, List<AggregateCall> aggregates) {
         List<SqlType> types = new ArrayList<>(Exprs.types(grouping.keys()));
         aggregates.forEach(call -> types.add(call.type()));

@@ -104,11 +104,11 @@ final class Subqueries {
 
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
-        Map<Boolean, List<Expr>> costly = Exprs.conjuncts(condition).stream()
+        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(condition).stream()
                 .flatMap(conjunct -> Exprs.factor(conjunct).stream())
                 .collect(Collectors.partitioningBy(conjunct -> occurIn(conjunct) || Exprs.isVolatile(conjunct)));
-        RelNode rel = Rels.filter(input, Logical.and(costly.getOrDefault(false, List.of())));
-        for (Expr conjunct : costly.getOrDefault(true, List.of())) {
+        RelNode rel = Rels.filter(input, Logical.and(conjunctsByCost.getOrDefault(false, List.of())));
+        for (Expr conjunct : conjunctsByCost.getOrDefault(true, List.of())) {
             compilation.countRelation();
             RelNode join = semiJoin(rel, conjunct);
             if (join == null) {

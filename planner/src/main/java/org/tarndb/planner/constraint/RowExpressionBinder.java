@@ -59,12 +59,12 @@ public final class RowExpressionBinder {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " has no data type")
                     .withHint("Add an explicit cast.");
         }
-        return finish(expr, node);
+        return requireImmutable(expr, node);
     }
 
     /** Binds a condition like {@link #bind}. */
     public BoundRowExpression bindCondition(Expression node) {
-        return finish(bindWith(ExpressionBinder::bindCondition, node), node);
+        return requireImmutable(bindWith(ExpressionBinder::bindCondition, node), node);
     }
 
     /** Binds the condition of a check constraint, which may call functions such as {@code now()}. */
@@ -72,7 +72,7 @@ public final class RowExpressionBinder {
         return compact(bindWith(ExpressionBinder::bindCondition, node));
     }
 
-    private BoundRowExpression finish(Expr expr, Expression node) {
+    private BoundRowExpression requireImmutable(Expr expr, Expression node) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Call call && call.function().volatility() != Function.Volatility.IMMUTABLE) {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")

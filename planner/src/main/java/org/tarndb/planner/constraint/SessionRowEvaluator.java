@@ -17,8 +17,7 @@ import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
 
 /**
- * The evaluator of check constraints and column defaults for one session's transactions. Confined to the session's
- * thread.
+ * The evaluator of check constraints, defaults and generated columns for one session. Confined to the session's thread.
  */
 public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
@@ -29,7 +28,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
     /**
      * Creates the evaluator for one session.
      *
-     * @param context supplies the context in which defaults are evaluated
+     * @param context supplies the context of the running statement
      */
     public SessionRowEvaluator(TableChecks.Cache checks, Supplier<? extends EvaluationContext> context) {
         this.checks = checks;

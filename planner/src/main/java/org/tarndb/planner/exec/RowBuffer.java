@@ -38,10 +38,6 @@ public final class RowBuffer implements AutoCloseable {
         return size;
     }
 
-    int columnCount() {
-        return representations.length;
-    }
-
     /** Appends copies of the selected rows. */
     public void append(Batch batch) {
         for (int row = 0; row < batch.size(); row++) {

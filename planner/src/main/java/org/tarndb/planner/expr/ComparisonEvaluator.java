@@ -22,18 +22,13 @@ final class ComparisonEvaluator extends CompiledExpr {
     /** A bit mask of the comparison results (LESS, EQUAL, GREATER) for which the operator is TRUE. */
     private final int accepted;
 
-    private ComparisonEvaluator(Call call, ComparisonType commonType) {
+    ComparisonEvaluator(Call call) {
         super(call);
-        this.commonType = commonType;
+        this.commonType = ComparisonType.of(
+                call.arguments().get(0).type(), call.arguments().get(1).type());
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
         this.accepted = acceptedOrderings((Intrinsic) call.function());
-    }
-
-    static CompiledExpr of(Call call) {
-        ComparisonType commonType = ComparisonType.of(
-                call.arguments().get(0).type(), call.arguments().get(1).type());
-        return new ComparisonEvaluator(call, commonType);
     }
 
     private static int acceptedOrderings(Intrinsic function) {

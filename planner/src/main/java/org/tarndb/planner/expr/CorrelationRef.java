@@ -5,7 +5,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** A reference to a column of the outer row in a correlated join. */
+/** A reference to an outer value in a correlated join or subquery. */
 public record CorrelationRef(int correlationId, int index, SqlType type, boolean nullable) implements Expr {
     @Override
     public String toString() {

@@ -14,18 +14,13 @@ final class DistinctEvaluator extends CompiledExpr {
     private final CompiledExpr right;
     private final boolean whenDistinct;
 
-    private DistinctEvaluator(Call call, ComparisonType commonType) {
+    DistinctEvaluator(Call call) {
         super(call);
-        this.commonType = commonType;
+        this.commonType = ComparisonType.of(
+                call.arguments().get(0).type(), call.arguments().get(1).type());
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
         this.whenDistinct = call.function() == Intrinsic.IS_DISTINCT_FROM;
-    }
-
-    static CompiledExpr of(Call call) {
-        ComparisonType commonType = ComparisonType.of(
-                call.arguments().get(0).type(), call.arguments().get(1).type());
-        return new DistinctEvaluator(call, commonType);
     }
 
     @Override

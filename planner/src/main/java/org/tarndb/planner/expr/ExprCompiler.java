@@ -107,8 +107,8 @@ public final class ExprCompiler {
         return switch ((Intrinsic) call.function()) {
             case NOT, IS_NULL, IS_NOT_NULL, IS_TRUE, IS_NOT_TRUE, IS_FALSE, IS_NOT_FALSE ->
                 new BooleanTestEvaluator(call);
-            case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> ComparisonEvaluator.of(call);
-            case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> DistinctEvaluator.of(call);
+            case EQUAL, NOT_EQUAL, LESS, LESS_OR_EQUAL, GREATER, GREATER_OR_EQUAL -> new ComparisonEvaluator(call);
+            case IS_DISTINCT_FROM, IS_NOT_DISTINCT_FROM -> new DistinctEvaluator(call);
             case ADD, SUBTRACT, MULTIPLY, DIVIDE, MODULO -> Arithmetic.compile(call);
         };
     }
@@ -122,11 +122,6 @@ public final class ExprCompiler {
             super(source);
             this.representation = representation;
             this.value = value;
-        }
-
-        @Nullable
-        Object value() {
-            return value;
         }
 
         @Override

@@ -8,7 +8,9 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** An expression that evaluates a volatile value once per row, so that {@code body} can use it several times. */
+/**
+ * An expression that evaluates a volatile or large operand once per row, so that {@code body} can use it several times.
+ */
 public record Let(Expr value, Expr body) implements CompositeExpr {
     @Override
     public SqlType type() {

@@ -10,7 +10,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A statement parameter ({@code ?}). A bound value of a different type is cast to {@code type}.
+ * A statement parameter ({@code ?} or {@code $1}). A bound value of a different type is cast to {@code type}.
  *
  * @param index the zero-based parameter index
  */

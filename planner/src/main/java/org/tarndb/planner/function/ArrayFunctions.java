@@ -161,7 +161,7 @@ final class ArrayFunctions implements FunctionLibrary {
                 ArrayFunctions::subscripts);
     }
 
-    /** Returns the elements of an array argument, which are none if it is NULL. */
+    /** Returns the elements of an array argument, or an empty list if the argument is NULL. */
     static List<@Nullable Object> array(Arguments a, int index) {
         return a.isNull(index) ? new ArrayList<>() : SqlType.elements(a.value(index));
     }

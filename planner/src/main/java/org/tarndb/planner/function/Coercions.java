@@ -77,7 +77,7 @@ public final class Coercions {
         return assignable ? Context.ASSIGNMENT : Context.EXPLICIT;
     }
 
-    /** Returns STABLE if a conversion uses the session time zone, otherwise IMMUTABLE. */
+    /** Returns STABLE if a conversion uses the session time zone or enum labels, otherwise IMMUTABLE. */
     public static Volatility volatility(SqlType from, SqlType to) {
         boolean usesLabels =
                 (from.baseType().kind() == TypeKind.ENUM) != (to.baseType().kind() == TypeKind.ENUM);

@@ -105,7 +105,7 @@ public final class FunctionRegistry {
 
     /** Returns whether a name has an overload of the specified kind. */
     public static boolean hasKind(String name, FunctionDefinition.Kind kind) {
-        // One library declares all the kinds of a name, so the later ones need not be loaded.
+        // The first library that has the name declares all of its kinds, so later libraries need not be loaded.
         return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
                 .map(index -> index.find(name))
                 .filter(overloads -> !overloads.isEmpty())

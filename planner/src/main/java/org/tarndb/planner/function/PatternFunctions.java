@@ -44,7 +44,7 @@ final class PatternFunctions implements FunctionLibrary {
         d.setReturning(
                 "regexp_split_to_table(text, pattern text, flags text = '') -> setof text",
                 "Splits at each match.",
-                a -> rows(split(a).stream()));
+                a -> SeriesFunctions.rows(split(a).stream()));
     }
 
     private static void operators(Declarations d) {
@@ -101,7 +101,7 @@ final class PatternFunctions implements FunctionLibrary {
         d.setReturning(
                 "regexp_matches(text, pattern text, flags text = '') -> setof text[]",
                 "Groups of the first match, or of all with the flag `g`.",
-                a -> rows(matches(a, 1, a.text(2).replace("g", ""))
+                a -> SeriesFunctions.rows(matches(a, 1, a.text(2).replace("g", ""))
                         .limit(a.text(2).contains("g") ? Long.MAX_VALUE : 1)
                         .map(PatternFunctions::groups)));
     }
@@ -241,11 +241,6 @@ final class PatternFunctions implements FunctionLibrary {
         }
         parts.add(text.substring(start));
         return parts;
-    }
-
-    private static Iterator<@Nullable Object[]> rows(Stream<?> values) {
-        return values.<@Nullable Object[]>map(value -> new @Nullable Object[] {value})
-                .iterator();
     }
 
     private static int atLeast(int minimum, Arguments a, int index, String name) {

@@ -20,7 +20,10 @@ public interface SessionCatalog {
 
     long nextValue(String sequence, Cancellation cancellation);
 
-    /** Returns the value that this session last obtained from a sequence, or from any if the name is null. */
+    /**
+     * Returns the value that this session last obtained from a sequence. A null name selects the most recently used
+     * sequence.
+     */
     long currentValue(@Nullable String sequence);
 
     SequencePosition position(String sequence);

@@ -149,7 +149,7 @@ public final class PhysicalPlanner {
     private static Plan unionAll(List<Plan> inputs) {
         boolean constants = inputs.stream().allMatch(input -> input instanceof ValuesScan);
         if (!constants) {
-            return inputs.size() == 1 ? inputs.get(0) : new UnionAll(inputs);
+            return new UnionAll(inputs);
         }
         return new ValuesScan(
                 inputs.stream()

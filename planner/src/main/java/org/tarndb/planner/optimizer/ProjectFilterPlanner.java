@@ -26,7 +26,6 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.Rels;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -83,7 +82,6 @@ final class ProjectFilterPlanner {
 
     private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
         return RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT) != null
-                && project.getProjects().stream().allMatch(RexUtil::isDeterministic)
                 && conjuncts.stream().allMatch(RexUtil::isDeterministic);
     }
 
@@ -107,19 +105,7 @@ final class ProjectFilterPlanner {
         }
 
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
-        Candidate best = null;
-        for (Candidate candidate : planner.scans().plan(scan, table, conjuncts, fields, used, required)) {
-            best = best == null || isCheaper(candidate, best, required) ? candidate : best;
-        }
-        if (best == null) {
-            throw TarnException.internal(
-                    "no access path for table " + table.table().name());
-        }
-        return best;
-    }
-
-    private static boolean isCheaper(Candidate a, Candidate b, RequiredProperties required) {
-        return costWithSort(a, required) < costWithSort(b, required);
+        return JoinPlanner.cheapest(planner.scans().plan(scan, table, conjuncts, fields, used, required), required);
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */

@@ -236,7 +236,6 @@ public final class InformationSchema {
         ColumnDef column = table.columns().get(ordinal);
         SqlType type = column.type();
         TypeKind kind = type.kind();
-        boolean sized = kind.isCharacter() || kind == TypeKind.BYTEA;
 
         boolean decimal = kind == TypeKind.DECIMAL;
         Long precision = type.precision() == SqlType.UNSPECIFIED ? null : Long.valueOf(type.precision());
@@ -251,7 +250,7 @@ public final class InformationSchema {
                 column.displayedDefault(),
                 yesNo(column.nullable()),
                 kind.sqlName(),
-                sized ? precision : null,
+                kind.isCharacter() ? precision : null,
                 decimal ? precision : binaryPrecision(kind),
                 kind.isNumeric() ? Long.valueOf(decimal ? 10 : 2) : null,
                 kind.isInteger() || (decimal && precision != null) ? Long.valueOf(type.scale()) : null,

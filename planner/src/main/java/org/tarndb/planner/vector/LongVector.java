@@ -3,7 +3,7 @@ package org.tarndb.planner.vector;
 import java.util.Arrays;
 import org.tarndb.storage.type.Representation;
 
-/** A column of longs, used for integers, dates, times, timestamps and intervals. */
+/** A column of longs, used for integers, dates, times, timestamps and enums. */
 public final class LongVector extends ColumnVector {
     private final long[] values;
 

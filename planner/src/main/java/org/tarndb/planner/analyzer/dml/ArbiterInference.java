@@ -39,8 +39,8 @@ final class ArbiterInference {
     }
 
     /**
-     * Returns the arbiters, or null if the clause has no conflict target. They include indexes that queries cannot use
-     * yet, because an index that the transaction itself has created is complete. Execution makes that distinction.
+     * Returns the arbiters, which are the unique keys to check for conflicts, or null if the clause has no conflict
+     * target. Inactive indexes are included, because the executor can use those that the same transaction created.
      */
     Upsert.@Nullable Arbiters infer(ConflictClause clause, RowScope scope) {
         if (clause.constraint() != null) {

@@ -86,7 +86,7 @@ final class ModifyScope {
         return copy().add(image("excluded", ModifyLayout.NEW), false);
     }
 
-    /** Returns the names for RETURNING. A table named {@code old} or {@code new} hides that image. */
+    /** Returns the names for RETURNING, including {@code old} and {@code new} unless a FROM item has the same name. */
     RowScope forReturning(boolean merge) {
         RowScope scope = copy();
         for (Relation image : List.of(image("old", ModifyLayout.OLD), image("new", ModifyLayout.NEW))) {
@@ -94,7 +94,7 @@ final class ModifyScope {
                 scope.add(image, true);
             }
         }
-        OutputColumn action = OutputColumn.of("action", extra(layout.action(), SqlType.TEXT));
+        OutputColumn action = OutputColumn.of("action", layoutColumn(layout.action(), SqlType.TEXT));
         return merge
                 ? scope.add(
                         new Relation(ExpressionBinder.MERGE_ACTION, null, null, null, List.of(action), List.of()), true)
@@ -110,15 +110,22 @@ final class ModifyScope {
     private Relation image(String name, int image) {
         List<OutputColumn> columns = new ArrayList<>();
         for (OutputColumn column : target.columns()) {
-            columns.add(column.withExpr(
-                    extra(layout.column(image, columns.size()), column.expr().type())));
+            columns.add(column.withExpr(layoutColumn(
+                    layout.column(image, columns.size()), column.expr().type())));
         }
         return new Relation(
-                name, null, null, null, columns, List.of(extra(layout.column(image, columns.size()), SqlType.BOOLEAN)));
+                name,
+                null,
+                null,
+                null,
+                columns,
+                List.of(layoutColumn(layout.column(image, columns.size()), SqlType.BOOLEAN)));
     }
 
-    /** Numbers a value that is not in FROM after those that are. */
-    private Expr extra(int layoutIndex, SqlType type) {
+    /**
+     * Returns a reference to a layout column that is not in FROM. {@link #translate} recognizes it by its high index.
+     */
+    private Expr layoutColumn(int layoutIndex, SqlType type) {
         return new ColumnRef(from.width() + layoutIndex, type, true);
     }
 }

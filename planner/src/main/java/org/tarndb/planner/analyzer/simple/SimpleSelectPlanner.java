@@ -178,7 +178,7 @@ public final class SimpleSelectPlanner {
         return Exprs.isIdentity(values, scanned.size()) ? plan : Project.of(plan, values);
     }
 
-    /** Returns an access path that no other path can improve on. */
+    /** Returns an access path that no other path can improve on, or null if the optimizer must compare costs. */
     private static @Nullable KeyAccess chooseAccess(TableDef table, ScanConditions conditions) {
         KeyAccess primary = conditions.access(table, null);
         if (primary.isUniqueLookup() || primary.residual().isEmpty()) {

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.HeapSize;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -52,12 +53,10 @@ abstract class BufferingAccumulator extends Accumulator {
     @Override
     public final void add(ColumnVector[] vectors, int position, int group) {
         @Nullable Object[] row = new @Nullable Object[vectors.length];
-        long bytes = (row.length + 3L) * Long.BYTES;
         for (int i = 0; i < row.length; i++) {
-            Object value = vectors[i].get(position);
-            row[i] = value;
-            bytes += value == null ? 0 : types.get(i).heapBytes(value);
+            row[i] = vectors[i].get(position);
         }
+        long bytes = HeapSize.ofRow(types, row);
         context.memory().reserve(bytes, NAME);
         reservedBytes += bytes;
         groups.get(group).add(row);

@@ -85,7 +85,7 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         for (int i = 0; i < functions.size(); i++) {
             results.add(invoke(functions.get(i), arguments.get(i), context));
         }
-        return new ScanOperator(this, results, context);
+        return new FunctionScanOperator(this, results, context);
     }
 
     private static Iterator<@Nullable Object[]> invoke(
@@ -103,13 +103,13 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
         return function.definition().implementation(SetReturningFunction.class).apply(values);
     }
 
-    private static final class ScanOperator implements Operator {
+    private static final class FunctionScanOperator implements Operator {
         private final FunctionScan plan;
         private final List<Iterator<@Nullable Object[]>> results;
         private final ExecutionContext context;
         private long rowCount;
 
-        ScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) {
+        FunctionScanOperator(FunctionScan plan, List<Iterator<@Nullable Object[]>> results, ExecutionContext context) {
             this.plan = plan;
             this.results = results;
             this.context = context;

@@ -73,7 +73,7 @@ public final class KeyRanges {
         return remaining;
     }
 
-    /** Compares two ends of ranges, of which null is the highest. */
+    /** Returns whether {@code a} sorts before {@code b}. Null is an unbounded end and sorts last. */
     private static boolean precedes(byte @Nullable [] a, byte @Nullable [] b) {
         return a != null && (b == null || Arrays.compareUnsigned(a, b) < 0);
     }

@@ -7,9 +7,9 @@ import org.tarndb.storage.type.SqlType;
 
 /** The numbering of scan output columns. Table columns use their ordinals, and pseudocolumns are negative. */
 public final class TableColumns {
-    /** The encoded row key as VARBINARY. The array is shared with the B+tree. */
+    /** The encoded row key as BYTEA. The array is shared with the B+tree. */
     public static final int KEY = -1;
-    /** The encoded row as VARBINARY. The array is shared with the B+tree, so comparing references detects an update. */
+    /** The encoded row as BYTEA. The array is shared with the B+tree, so comparing references detects an update. */
     public static final int ROW = -2;
 
     /** A placeholder that keeps the other columns at their indexes. Its values are undefined. */
@@ -17,7 +17,10 @@ public final class TableColumns {
 
     private TableColumns() {}
 
-    /** Maps an index in a row of all table columns, the key and the encoded row to a column number. */
+    /**
+     * Converts a field index to a column number. The fields are the table's columns, followed by {@link #KEY} and
+     * {@link #ROW}.
+     */
     public static int ofField(TableDef table, int field) {
         int hidden = field - table.columns().size();
         return hidden < 0 ? field : hidden == 0 ? KEY : ROW;

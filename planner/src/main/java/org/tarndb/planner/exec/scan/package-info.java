@@ -1,4 +1,4 @@
-/** Plan nodes that read tables, indexes, table snapshots, system views and VALUES lists. */
+/** Plan nodes that read tables, indexes, table snapshots, system views, set-returning functions and VALUES lists. */
 @NullMarked
 package org.tarndb.planner.exec.scan;
 

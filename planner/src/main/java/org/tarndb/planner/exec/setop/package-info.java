@@ -1,4 +1,4 @@
-/** UNION, INTERSECT, EXCEPT and recursive queries. */
+/** UNION, INTERSECT, EXCEPT, DISTINCT ON and recursive queries. */
 @NullMarked
 package org.tarndb.planner.exec.setop;
 

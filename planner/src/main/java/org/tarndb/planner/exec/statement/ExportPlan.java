@@ -7,7 +7,7 @@ import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
-/** The plan for a statement that writes the result of a query somewhere else instead of returning it. */
+/** The plan for COPY TO, which writes the result of a query to a file or stream. */
 public non-sealed interface ExportPlan extends StatementPlan {
     /** Returns the query, which the session runs in the usual way. */
     StatementPlan source();

@@ -31,12 +31,6 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
         return input.estimatedRows();
     }
 
-    private static List<SqlType> types(Plan input, List<WindowCall> calls) {
-        List<SqlType> types = new ArrayList<>(input.outputTypes());
-        calls.forEach(call -> types.add(call.type()));
-        return List.copyOf(types);
-    }
-
     @Override
     public List<Plan> inputs() {
         return List.of(input);
@@ -44,7 +38,9 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
 
     @Override
     public List<SqlType> outputTypes() {
-        return types(input, calls);
+        List<SqlType> types = new ArrayList<>(input.outputTypes());
+        calls.forEach(call -> types.add(call.type()));
+        return List.copyOf(types);
     }
 
     @Override

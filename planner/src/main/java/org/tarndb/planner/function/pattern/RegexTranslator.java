@@ -174,7 +174,10 @@ final class RegexTranslator {
         return "\\" + "AzbB".charAt(position);
     }
 
-    /** RE2 does not distinguish the start of a word from its end, so the adjacent atom must. */
+    /**
+     * Translates a start-of-word or end-of-word constraint. RE2's word boundary is equivalent only next to a word
+     * character.
+     */
     private static String wordBoundary(boolean nextToWordCharacter) {
         if (!nextToWordCharacter) {
             throw unsupported("\\m and \\M without an adjacent word character");

@@ -16,7 +16,7 @@ import org.tarndb.storage.catalog.TableDef;
 public final class ScanConditions {
     /** A scan seeks every combination of the values of its key parts, so long lists are not combined. */
     private static final long MAX_COMBINATIONS = 10_000;
-    /** The length to allow for an array, which is not known during planning. */
+    /** The assumed length of an array, whose actual length is not known during planning. */
     private static final long LONG_ARRAY = 1000;
 
     /** A conjunct over the table's fields. {@code sargable} is null if it cannot be used as a key bound. */

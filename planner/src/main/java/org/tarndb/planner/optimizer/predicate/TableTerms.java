@@ -127,7 +127,7 @@ public final class TableTerms {
         if (term < columns.size()) {
             return columns.get(term);
         }
-        return types.getOrDefault(term, SqlType.BYTEA); // The hidden fields are VARBINARY.
+        return types.getOrDefault(term, SqlType.BYTEA); // The hidden fields are BYTEA.
     }
 
     /**
