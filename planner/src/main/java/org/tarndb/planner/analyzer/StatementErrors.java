@@ -14,10 +14,7 @@ public final class StatementErrors {
 
     /** Creates an error at the position of a syntax-tree node. */
     public static TarnException errorAt(Node node, ErrorCode code, String message) {
-        TarnException error = new TarnException(code, message);
-        return node.position().equals(Position.NONE)
-                ? error
-                : error.withPosition(node.position().line(), node.position().column());
+        return locate(node, new TarnException(code, message));
     }
 
     /** Creates the error for syntax that the parser accepts but the engine does not implement. */
@@ -39,7 +36,9 @@ public final class StatementErrors {
 
     /** Adds a node's position to an error, unless the error already has a position or reports a cancellation. */
     public static TarnException locate(Node node, TarnException error) {
-        return error.position() != null || error.code().sqlState().equals(ErrorCode.QUERY_CANCELED.sqlState())
+        return error.position() != null
+                        || node.position().equals(Position.NONE)
+                        || error.code().sqlState().equals(ErrorCode.QUERY_CANCELED.sqlState())
                 ? error
                 : error.withPosition(node.position().line(), node.position().column());
     }

@@ -44,7 +44,7 @@ public final class TypeNames {
         try {
             type = BuiltinTypes.find(name.builtinName(), name.modifiers());
         } catch (TarnException e) {
-            throw e.withPosition(name.position().line(), name.position().column());
+            throw StatementErrors.locate(name, e);
         }
         if (type == null) {
             throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist")

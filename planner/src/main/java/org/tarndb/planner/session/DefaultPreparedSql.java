@@ -55,7 +55,10 @@ final class DefaultPreparedSql implements PreparedSql {
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 
-    /** Returns the variant for explicit parameter types. If they are invalid, this statement converts the values instead. */
+    /**
+     * Returns this statement planned for explicit parameter types. If the types are invalid, returns this statement,
+     * which casts the values.
+     */
     DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
         if (retyped == null || !retypedFor.equals(types)) {
             try {

@@ -158,6 +158,20 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Ends the implicit transaction of a script, unless the client controls the transaction. */
+    void endScript(boolean succeeded) {
+        transaction.endScript();
+        if (!transaction.commitsEachStatement()) {
+            return;
+        }
+        if (succeeded) {
+            endTransaction(transaction::commit);
+        } else {
+            transaction.rollback();
+            settings.endTransaction(false);
+        }
+    }
+
     private long limitNanos(long timeoutNanos) {
         return timeoutNanos == 0 ? settings.timeoutNanos() : timeoutNanos;
     }
@@ -479,7 +493,9 @@ public final class DefaultSession implements Session {
         transaction.setSessionReadOnly(readOnly == null ? readOnlyConnection : readOnly);
     }
 
-    /** Keeps SQL from lifting a restriction that the application has imposed. */
+    /**
+     * Throws READ_ONLY_TRANSACTION if SQL requests write access on a connection that the application made read-only.
+     */
     void requireAccessMode(@Nullable Boolean readOnly) {
         if (readOnlyConnection && Boolean.FALSE.equals(readOnly)) {
             throw new TarnException(

@@ -34,7 +34,7 @@ final class ParameterTyping {
     /** Returns whether a plan for the expected types can be used with these parameter values. */
     static boolean fits(List<SqlType> expected, Parameters parameters) {
         for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
-            if (misfit(expected.get(i), parameters, i) != null) {
+            if (mismatchedType(expected.get(i), parameters, i) != null) {
                 return false;
             }
         }
@@ -45,12 +45,12 @@ final class ParameterTyping {
     static List<@Nullable SqlType> typesOf(List<SqlType> expected, Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();
         for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
-            types.add(misfit(expected.get(i), parameters, i));
+            types.add(mismatchedType(expected.get(i), parameters, i));
         }
         return types;
     }
 
-    private static @Nullable SqlType misfit(SqlType expected, Parameters parameters, int index) {
+    private static @Nullable SqlType mismatchedType(SqlType expected, Parameters parameters, int index) {
         SqlType actual = parameters.type(index);
         return actual == null || parameters.value(index) == null || fits(actual, expected)
                 ? null

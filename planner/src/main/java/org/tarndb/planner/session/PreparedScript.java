@@ -68,7 +68,7 @@ record PreparedScript(String sql, List<ScriptStatement> statements, List<SqlType
         } catch (TarnException e) {
             throw locate(e, statements.get(results.size()));
         } finally {
-            session.transaction().endScript(results.size() == statements.size());
+            session.endScript(results.size() == statements.size());
         }
         return new Result(results.get(0).rows(), results.get(0).updateCount(), results.subList(1, results.size()));
     }

@@ -95,17 +95,8 @@ final class SessionTransaction {
         inScript = true;
     }
 
-    /** Ends the implicit transaction of a script, unless the client controls the transaction. */
-    void endScript(boolean succeeded) {
+    void endScript() {
         inScript = false;
-        if (!commitsEachStatement()) {
-            return;
-        }
-        if (succeeded) {
-            commit();
-        } else {
-            rollback();
-        }
     }
 
     boolean isOpen() {

@@ -31,7 +31,6 @@ import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
-import org.tarndb.planner.exec.statement.LockingQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -135,7 +134,7 @@ final class StatementPlanner {
         PlannedQuery planned = planner.plan(query);
         List<SqlType> types = planner.context().parameters().toList();
         if (planner.context().locksRows()) {
-            return new LockingQueryPlan(planned.plan(), planned.columns(), types);
+            return new LockingPlan(planned.plan(), planned.columns(), types);
         }
         return planner.context().isStateful()
                 ? new EagerQueryPlan(planned.plan(), planned.columns(), types)

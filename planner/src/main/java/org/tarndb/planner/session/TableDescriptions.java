@@ -54,7 +54,7 @@ final class TableDescriptions {
                 () -> view.table(table).count());
     }
 
-    /** Describes the system views by querying them, because the catalog contains only stored tables. */
+    /** Describes the system views by querying them, because they are not in the catalog. */
     static List<TableInfo> describeSystemViews(Session session) {
         PreparedSql query = session.prepare(
                 "SELECT table_name FROM information_schema.tables WHERE table_schema = 'information_schema'");

@@ -3,13 +3,10 @@ package org.tarndb.planner.session;
 import java.util.Collections;
 import java.util.List;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.query.SelectItem;
-import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
@@ -31,21 +28,11 @@ record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements 
     }
 
     private static StatementKind kindOf(Statement statement) {
-        List<SelectItem> returning;
-        if (statement instanceof Insert insert) {
-            returning = insert.returning();
-        } else if (statement instanceof Update update) {
-            returning = update.returning();
-        } else if (statement instanceof Delete delete) {
-            returning = delete.returning();
-        } else if (statement instanceof Merge merge) {
-            returning = merge.returning();
-        } else {
-            return statement instanceof Query || statement instanceof Explain
-                    ? StatementKind.QUERY
-                    : StatementKind.COMMAND;
+        Statement body = statement instanceof WithStatement with ? with.body() : statement;
+        if (body instanceof DmlStatement dml) {
+            return dml.returning().isEmpty() ? StatementKind.DML : StatementKind.QUERY;
         }
-        return returning.isEmpty() ? StatementKind.DML : StatementKind.QUERY;
+        return body instanceof Query || body instanceof Explain ? StatementKind.QUERY : StatementKind.COMMAND;
     }
 
     @Override

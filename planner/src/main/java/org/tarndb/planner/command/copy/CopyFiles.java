@@ -72,7 +72,7 @@ final class CopyFiles {
         }
     }
 
-    /** A channel for heap buffers. */
+    /** A channel that reads or writes a file from its start. It supports only heap buffers. */
     private static final class SequentialChannel implements ByteChannel {
         private final FileHandle file;
         private long position;

@@ -57,7 +57,7 @@ record CopyFromPlan(
         return List.of("Copy " + target.table().name());
     }
 
-    /** One execution. */
+    /** The state of one execution of COPY FROM. */
     private final class Loader {
         private final RecordReader records;
         private final StatementContext context;
@@ -83,7 +83,7 @@ record CopyFromPlan(
                     @Nullable Object[] row = new @Nullable Object[defaults.size()];
                     if (convert(row) && filter.test(ordinal -> row[ordinal], context)) {
                         writer.insert(row);
-                        scope.rows().checkUniqueKeys(); // Only now is the line of a duplicate known.
+                        scope.rows().checkUniqueKeys(); // Check each row, so that the error names its line.
                     }
                 }
             } catch (TarnException e) {

@@ -100,7 +100,10 @@ final class AlterTableExecutor {
                 : 4;
     }
 
-    /** Conversions run one after another, so a later one cannot see the original values as it would in PostgreSQL. */
+    /**
+     * Rejects a type change that reads a column converted earlier in the statement. PostgreSQL would read the original
+     * values, but Tarn runs the conversions one after another.
+     */
     private static void rejectChainedConversions(AlterTable node) {
         Set<String> converted = new HashSet<>();
         for (AlterTableAction action : node.actions()) {
@@ -149,7 +152,7 @@ final class AlterTableExecutor {
             ObjectCommands.renameConstraint(
                     ddl, table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
-            ObjectCommands.requireConstraint(table, validate.name()); // Adding it has already validated it.
+            ObjectCommands.requireConstraint(table, validate.name()); // Constraints are validated when added.
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {

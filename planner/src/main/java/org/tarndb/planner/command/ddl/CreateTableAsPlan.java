@@ -28,11 +28,11 @@ public final class CreateTableAsPlan implements CommandPlan {
     private final CreateTableAs node;
 
     private final List<SqlType> parameterTypes;
-    private final QueryPlanner planner;
+    private final SourcePlanner planner;
 
     /** A callback that plans the source query against the catalog that is current at execution time. */
     @FunctionalInterface
-    public interface QueryPlanner {
+    public interface SourcePlanner {
         QueryPlan plan(ReadView view, StatementContext context);
     }
 
@@ -41,7 +41,7 @@ public final class CreateTableAsPlan implements CommandPlan {
      *
      * @param parameterTypes the parameter types of the source query
      */
-    public CreateTableAsPlan(CreateTableAs node, List<SqlType> parameterTypes, QueryPlanner planner) {
+    public CreateTableAsPlan(CreateTableAs node, List<SqlType> parameterTypes, SourcePlanner planner) {
         this.node = node;
 
         this.parameterTypes = List.copyOf(parameterTypes);

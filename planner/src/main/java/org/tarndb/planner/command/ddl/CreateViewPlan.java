@@ -144,7 +144,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         }
     }
 
-    /** A rewriter that spells out what the analyzer resolved. */
+    /** A rewriter that qualifies table names and expands each {@code *}. */
     private static final class QueryRewriter extends ObjectReferences {
         private final References references;
 

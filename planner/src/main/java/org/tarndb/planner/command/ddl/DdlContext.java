@@ -123,7 +123,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return true;
     }
 
-    /** Returns the text to store for an expression of a table, and keeps the objects that it uses from changing. */
+    /** Returns the SQL text to store for an expression of a table, and locks the sequences and types that it uses. */
     String store(Expression expression, TableName table) {
         ObjectReferences references = ObjectReferences.inRowExpression(latestNames());
         String sql = SqlPrinter.rewrite(expression, references);
@@ -144,7 +144,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return type;
     }
 
-    /** Moves a comment to an object's new name. Must be given the catalog from before the rename. */
+    /** Moves a comment to an object's new name. {@code before} is the catalog before the rename. */
     void moveComment(Catalog before, ObjectAddress address, String newName) {
         String comment = before.comment(address);
         if (comment != null) {

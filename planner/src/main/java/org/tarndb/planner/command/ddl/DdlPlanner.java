@@ -41,7 +41,10 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Planner for DDL statements. The plans resolve names when they run. Stateless and thread-safe. */
 public final class DdlPlanner {
-    /** Schemas create these extensions for their UUID functions, which are built in. Old dumps also list plpgsql. */
+    /**
+     * Extensions that CREATE EXTENSION accepts without effect. Their UUID functions are built in, and old dumps list
+     * plpgsql.
+     */
     private static final Set<String> IGNORED_EXTENSIONS = Set.of("uuid-ossp", "pgcrypto", "plpgsql");
 
     private DdlPlanner() {}
@@ -116,7 +119,10 @@ public final class DdlPlanner {
         return Command.of("CREATE EXTENSION", session -> {});
     }
 
-    /** Only checks the names: statistics come from the trees themselves, and the JVM collects old versions. */
+    /**
+     * Plans ANALYZE or VACUUM, which only validate names. Statistics are read from the B+trees, and the JVM frees old
+     * versions.
+     */
     private static CommandPlan analyze(Analyze node) {
         return Command.of("ANALYZE", session -> {
             for (Analyze.Target target : node.targets()) {

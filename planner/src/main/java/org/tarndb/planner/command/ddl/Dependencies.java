@@ -264,7 +264,7 @@ final class Dependencies {
         updateViews(relation, Objects.requireNonNull(catalog().object(relation.id())));
     }
 
-    /** Keeps the meaning of the views on a relation after it was renamed, or columns were added, dropped or renamed. */
+    /** Rewrites the views on a relation so that they keep their meaning after its name or columns have changed. */
     void updateViews(SchemaObject before, SchemaObject after) {
         for (ViewDef view : viewsUsing(ObjectAddress.of(before))) {
             RelationChange change = new RelationChange(before, after, view.sql());

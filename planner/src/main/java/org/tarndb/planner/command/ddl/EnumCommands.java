@@ -68,7 +68,7 @@ public final class EnumCommands {
                         () -> planners.apply(ddl.scope().view(), ddl.session().context())));
     }
 
-    /** Renames a label in the type and in all stored SQL. Only binding the SQL tells which literals are labels. */
+    /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */
     private static void renameValue(DdlContext ddl, RenameEnumValue node, Supplier<QueryPlanner> planners) {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));

@@ -42,8 +42,8 @@ final class IndexShapeBuilder {
     /**
      * Validates an index definition and returns its shape.
      *
-     * @throws TarnException DUPLICATE_COLUMN or UNDEFINED_COLUMN for an invalid column list; INVALID_DEFINITION or
-     *     DATATYPE_MISMATCH for an expression that is not allowed in an index
+     * @throws TarnException DUPLICATE_COLUMN or UNDEFINED_COLUMN for an invalid column list; INVALID_OBJECT_DEFINITION
+     *     or DATATYPE_MISMATCH for an expression that is not allowed in an index
      */
     IndexShape shape(CreateIndex node) {
         if (!node.nullsDistinct() && !node.unique()) {

@@ -57,7 +57,7 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         return before.columns().size() == after.columns().size();
     }
 
-    /** Returns a name under which a new column cannot capture a reference or take part in a natural join. */
+    /** Returns an alias for a new column that matches no name in the view and takes no part in a natural join. */
     private String unusedName(String column) {
         String name = column;
         for (int i = 1;

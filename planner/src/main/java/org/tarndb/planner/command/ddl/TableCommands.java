@@ -72,7 +72,7 @@ public final class TableCommands {
                         uniqueConstraints(constraints, key).stream()
                                 .map(specs::unique)
                                 .toList(),
-                        only(TableConstraint.Check.class, constraints).stream()
+                        ofType(TableConstraint.Check.class, constraints).stream()
                                 .map(check -> specs.check(check, ddl))
                                 .toList(),
                         List.of(),
@@ -84,18 +84,18 @@ public final class TableCommands {
                 definitions.bindGenerated(generated, table, columns.get(i));
             }
         }
-        only(TableConstraint.ForeignKey.class, constraints)
+        ofType(TableConstraint.ForeignKey.class, constraints)
                 .forEach(foreignKey ->
                         ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, ddl.latestNames())));
         setOnCommit(ddl, table, node.onCommit());
     }
 
-    private static <T> List<T> only(Class<T> type, List<TableConstraint> constraints) {
+    private static <T> List<T> ofType(Class<T> type, List<TableConstraint> constraints) {
         return constraints.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
     private static TableConstraint.@Nullable PrimaryKey primaryKey(TableName table, List<TableConstraint> constraints) {
-        List<TableConstraint.PrimaryKey> keys = only(TableConstraint.PrimaryKey.class, constraints);
+        List<TableConstraint.PrimaryKey> keys = ofType(TableConstraint.PrimaryKey.class, constraints);
         if (keys.size() > 1) {
             throw errorAt(
                     keys.get(1),
@@ -112,7 +112,7 @@ public final class TableCommands {
         if (key != null) {
             seen.add(ConstraintSpecs.texts(key.columns()));
         }
-        return only(TableConstraint.Unique.class, constraints).stream()
+        return ofType(TableConstraint.Unique.class, constraints).stream()
                 .filter(unique -> !unique.nullsDistinct()
                         || seen.add(ConstraintSpecs.texts(unique.columns()))
                         || unique.name() != null)

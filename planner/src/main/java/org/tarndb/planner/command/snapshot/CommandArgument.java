@@ -73,14 +73,15 @@ record CommandArgument(
                 .withHint("Write a period as INTERVAL '7' DAY and a version count as RETAIN 10 VERSIONS.");
     }
 
-    /**
-     * Returns a command's parameter types. The caller must pass all arguments in statement order; nulls are skipped.
-     */
+    /** Returns a command's parameter types by index. Null arguments are skipped, and unused parameters are text. */
     static List<SqlType> parameterTypes(@Nullable CommandArgument... values) {
         List<SqlType> types = new ArrayList<>();
         for (CommandArgument value : values) {
             if (value != null && value.parameter >= 0) {
-                types.add(value.parameter, value.type);
+                while (types.size() <= value.parameter) {
+                    types.add(SqlType.TEXT);
+                }
+                types.set(value.parameter, value.type);
             }
         }
         return types;

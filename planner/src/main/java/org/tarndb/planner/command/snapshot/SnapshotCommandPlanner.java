@@ -3,7 +3,6 @@ package org.tarndb.planner.command.snapshot;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -155,7 +154,6 @@ public final class SnapshotCommandPlanner {
     private static CommandPlan showSnapshots(ShowSnapshots node) {
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         return Command.withResult("SHOW SNAPSHOTS", SHOW_SNAPSHOTS_COLUMNS, session -> {
-            ZoneId zone = session.context().session().zone();
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (SnapshotInfo info : Snapshots.provider().list(session.context().snapshotCall(), location)) {
                 rows.add(snapshotRow(info));

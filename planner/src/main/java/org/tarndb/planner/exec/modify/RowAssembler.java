@@ -65,7 +65,8 @@ public final class RowAssembler {
         Expr expr = column.value().source();
         ZoneId zone = context.session().zone();
         if (expr instanceof ParameterRef parameter
-                && isAlike(parameter.type().kind(), columns[ordinal].type().kind())) {
+                && canSkipParameterCast(
+                        parameter.type().kind(), columns[ordinal].type().kind())) {
             // Skips the cast to the parameter's type, which would not change the result.
             Parameters parameters = context.parameters();
             row[ordinal] = assign(
@@ -78,7 +79,7 @@ public final class RowAssembler {
         }
     }
 
-    private static boolean isAlike(TypeKind parameter, TypeKind column) {
+    private static boolean canSkipParameterCast(TypeKind parameter, TypeKind column) {
         return (parameter == column && column != TypeKind.ARRAY)
                 || (parameter == TypeKind.BIGINT && column.isInteger());
     }

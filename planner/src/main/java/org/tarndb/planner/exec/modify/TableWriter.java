@@ -96,7 +96,7 @@ public final class TableWriter {
         if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
             return false;
         }
-        writer.update(conflict, updated(action, conflict.row()));
+        writer.update(conflict, encodeUpdated(action, conflict.row()));
         return true;
     }
 
@@ -106,7 +106,7 @@ public final class TableWriter {
             if (action.kind() == Action.Kind.DELETE) {
                 rows.delete(table, key, row);
             } else {
-                rows.update(table, key, row, updated(action, row));
+                rows.update(table, key, row, encodeUpdated(action, row));
             }
             recordChange();
         } else if (plan.operation() == Operation.MERGE) {
@@ -115,7 +115,7 @@ public final class TableWriter {
         }
     }
 
-    private byte[] updated(Action action, byte[] row) {
+    private byte[] encodeUpdated(Action action, byte[] row) {
         @Nullable Object[] values = assign(action, table.layout().decode(row));
         current.newValues = values;
         return plan.target().encode(values, context);

@@ -1,15 +1,24 @@
 package org.tarndb.planner.exec.statement;
 
+import java.util.List;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** The plan for a query that locks its result rows. It runs in a statement scope, like a write. */
-public non-sealed interface LockingPlan extends StatementPlan {
-    /**
-     * Executes the query. All result rows are locked when this method returns. If the statement is restarted, this
-     * method is called again with a new scope.
-     *
-     * @param scope a scope whose catalog is the one used for planning
-     */
-    Rows open(StatementScope scope, StatementContext context);
+/** The plan for a query that locks rows. It buffers its result, because locks can be taken only while the statement runs. */
+public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlType> parameterTypes)
+        implements StatementPlan {
+    /** Executes the query and locks its rows. If the statement is restarted, this is called again with a new scope. */
+    public Rows open(StatementScope scope, StatementContext context) {
+        return PlanRows.buffered(operators, columns, context.execution(scope));
+    }
+
+    @Override
+    public List<String> explain(Explainer explainer) {
+        return explainer.format(operators);
+    }
 }
