@@ -22,7 +22,7 @@ final class BackupCommand extends BaseCommand {
 
     @Override
     public Integer call() throws SQLException {
-        // Allowing only the target keeps the database's publications from running.
+        // Allow access only to the target, so that the database's publications cannot run.
         String target = Commands.expandHome(directory)
                 .toUri()
                 .toString()

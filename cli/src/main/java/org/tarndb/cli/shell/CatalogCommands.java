@@ -46,8 +46,8 @@ final class CatalogCommands {
     /** Describes a table or view, or lists all of them if the name is empty. */
     void describe(String name) throws SQLException, IOException {
         client.print(name.isEmpty() ? "SHOW TABLES" : "DESCRIBE " + name, row -> true);
-        boolean readByPeople = output.format() == Format.TABLE || output.format() == Format.VERTICAL;
-        if (name.isEmpty() || !readByPeople || name.toLowerCase(Locale.ROOT).startsWith("information_schema.")) {
+        boolean humanReadable = output.format() == Format.TABLE || output.format() == Format.VERTICAL;
+        if (name.isEmpty() || !humanReadable || name.toLowerCase(Locale.ROOT).startsWith("information_schema.")) {
             return;
         }
         List<String> script = client.strings("SHOW CREATE TABLE " + name);

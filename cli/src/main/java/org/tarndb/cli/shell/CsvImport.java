@@ -99,7 +99,9 @@ final class CsvImport {
         }
     }
 
-    /** Returns the size without trailing blank lines. In a file with one column, they are NULL values and count. */
+    /**
+     * Returns the file size without trailing blank lines. A one-column file keeps them, because they are NULL values.
+     */
     private long contentSize(FileChannel file) throws IOException {
         long size = file.size();
         ByteBuffer last = ByteBuffer.allocate(1);

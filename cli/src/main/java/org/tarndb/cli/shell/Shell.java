@@ -110,7 +110,7 @@ final class Shell {
             runScript(new ScriptReader(LineSource.of(in), null), name);
         } finally {
             scriptDepth--;
-            restrictKey = null; // A dump that fails never reaches its last line.
+            restrictKey = null; // A failed dump script never reaches its unrestrict command.
         }
     }
 

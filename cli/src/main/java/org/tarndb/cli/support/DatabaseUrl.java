@@ -23,7 +23,7 @@ public record DatabaseUrl(String url) {
         return new DatabaseUrl(url);
     }
 
-    /** Returns a URL that lets SQL access some locations, unless the user has chosen them already. */
+    /** Returns a URL with {@code allowed_locations} set, unless the URL already has that property. */
     public DatabaseUrl allowing(String locations) {
         return withDefault("allowed_locations", locations);
     }

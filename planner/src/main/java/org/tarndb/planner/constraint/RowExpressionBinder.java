@@ -36,7 +36,7 @@ public final class RowExpressionBinder {
 
     /** Binds without a catalog, so the only user-defined types are those of the columns that the expression reads. */
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method, Expression node) {
-        List<String> used = RowExpressionService.names(node);
+        List<String> used = RowExpressionService.columnNames(node);
         NameResolver types = NameResolver.ofTypes(table.columns().stream()
                 .filter(column -> used.contains(column.name()))
                 .toList());

@@ -63,13 +63,14 @@ public final class RowExpressionService implements RowExpressionCompiler {
         Parsed cached = PARSED.getIfPresent(sql);
         if (cached == null) {
             Expression node = new SqlParser().parseExpression(sql);
-            cached = new Parsed(node, names(node));
+            cached = new Parsed(node, columnNames(node));
             PARSED.put(sql, cached);
         }
         return cached;
     }
 
-    static List<String> names(Expression node) {
+    /** Returns the distinct names of the columns that an expression refers to. */
+    public static List<String> columnNames(Expression node) {
         Set<String> names = new LinkedHashSet<>();
         SqlPrinter.print(node, name -> {
             names.add(name.text());

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 
 /** Tests parameter values whose type differs from the inferred parameter type. */
@@ -51,6 +52,20 @@ class ParametersTest {
                 .execute(statement, Client.parameters(values), 0)
                 .rows();
         return Client.readAll(Objects.requireNonNull(rows)).toString();
+    }
+
+    @Test
+    void acceptsCommandParametersInAnyOrder() {
+        String sql = "CREATE PUBLICATION p FOR TABLE t TO 'file:///p' EVERY $2 RETAIN $1 VERSIONS";
+        assertEquals(
+                "[bigint, interval]",
+                client.session().prepare(sql).parameterTypes().toString());
+    }
+
+    @Test
+    void reportsKindOfUntypedStatementAfterWith() {
+        String sql = "WITH c AS (SELECT 1) DELETE FROM t WHERE id = ? + ? RETURNING id";
+        assertEquals(StatementKind.QUERY, client.session().prepare(sql).kind());
     }
 
     @Test

@@ -251,4 +251,11 @@ class TransactionsTest {
         a.fails(ErrorCode.UNDEFINED_TABLE, "SELECT * FROM u");
         a.run("INSERT INTO t VALUES (3, 10)");
     }
+
+    @Test
+    void endsLocalSettingsWithScript() {
+        Client scripted = db.connect();
+        scripted.run("SET application_name = 'kept'; SET LOCAL application_name = 'local'");
+        assertEquals("[[kept]]", scripted.text("SHOW application_name"));
+    }
 }

@@ -171,7 +171,7 @@ public final class LineEditor {
 
     private static AttributedString highlight(String text) {
         AttributedStringBuilder styled = new AttributedStringBuilder().tabs(4);
-        // The test for an empty text keeps the lexer from loading before the first prompt.
+        // Skipping empty text avoids loading the lexer before the first prompt.
         if (text.isEmpty() || text.startsWith("\\") || !Screen.colorsEnabled()) {
             return styled.append(text).toAttributedString();
         }

@@ -28,7 +28,7 @@ import org.tarndb.parser.script.Highlighter;
 
 /** Completion of commands, file names, keywords, tables and columns. Names are looked up on each request. */
 final class SqlCompleter implements Completer {
-    private static final Pattern BEFORE_FILE = Pattern.compile("\\\\(i|ir|o|import)\\s+");
+    private static final Pattern BEFORE_FILE = Pattern.compile("\\\\(i|o|import)\\s+");
     private static final Pattern BEFORE_TABLE = Pattern.compile(
             "(?i)(\\b(from|join|into|update|table|view|describe|truncate|copy|references|index\\s+(\\S+\\s+)?on)|^\\\\.*)\\s+$");
 

@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.BoundRowExpression;
 import org.tarndb.planner.constraint.CompiledRowExpression;
+import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -109,7 +110,8 @@ final class AlterTableExecutor {
         for (AlterTableAction action : node.actions()) {
             if (action instanceof AlterTableAction.SetDataType change
                     && ((change.using() != null
-                                    && !Collections.disjoint(converted, StoredExpressions.columnsOf(change.using())))
+                                    && !Collections.disjoint(
+                                            converted, RowExpressionService.columnNames(change.using())))
                             || !converted.add(change.column().text()))) {
                 throw StatementErrors.unsupported("using a column whose type the same statement changes", action);
             }

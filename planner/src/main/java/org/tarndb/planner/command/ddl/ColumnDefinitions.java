@@ -19,6 +19,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -122,7 +123,7 @@ final class ColumnDefinitions {
 
     ColumnDef withDefault(ColumnDef column, Expression value) {
         String sql = ddl.store(value, table);
-        if (!StoredExpressions.columnsOf(value).isEmpty()) {
+        if (!RowExpressionService.columnNames(value).isEmpty()) {
             throw errorAt(value, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use column reference in DEFAULT expression");
         }
         Expr bound = bind(value, null, column, "DEFAULT expressions");
@@ -141,7 +142,7 @@ final class ColumnDefinitions {
     /** Binds a generation expression, which must be immutable and must not use other generated columns. */
     Expr bindGenerated(Expression value, TableDef row, ColumnDef target) {
         Expr bound = bind(value, row, target, "column generation expressions");
-        for (String name : StoredExpressions.columnsOf(value)) {
+        for (String name : RowExpressionService.columnNames(value)) {
             if (row.ordinalOf(name) < 0
                     || row.columns().get(row.ordinalOf(name)).isGenerated()) {
                 throw errorAt(

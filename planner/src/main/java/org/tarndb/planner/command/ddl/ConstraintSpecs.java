@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -64,7 +65,7 @@ final class ConstraintSpecs {
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         CheckCondition.compile(node.condition(), table);
-        List<String> columns = List.copyOf(StoredExpressions.columnsOf(node.condition()));
+        List<String> columns = RowExpressionService.columnNames(node.condition());
         return new CheckDef(
                 name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),
                 ddl.store(node.condition(), table.name()));

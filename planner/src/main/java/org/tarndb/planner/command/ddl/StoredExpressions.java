@@ -1,10 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -50,16 +48,8 @@ final class StoredExpressions {
     }
 
     private static boolean references(String sql, String column) {
-        return columnsOf(new SqlParser().parseExpression(sql)).contains(column);
-    }
-
-    static Set<String> columnsOf(Expression expression) {
-        Set<String> names = new LinkedHashSet<>();
-        SqlPrinter.print(expression, name -> {
-            names.add(name.text());
-            return name;
-        });
-        return names;
+        return RowExpressionService.columnNames(new SqlParser().parseExpression(sql))
+                .contains(column);
     }
 
     /** Replaces one column of a locked table and rewrites all of the table's expressions, preserving their meaning. */

@@ -113,7 +113,7 @@ final class DdlGenerator {
         };
     }
 
-    /** A default that is a predicate needs parentheses, and every predicate contains a space. */
+    /** Returns a DEFAULT clause. Text with a space may be a predicate, which needs parentheses. */
     static String defaultClause(String sql) {
         return " DEFAULT " + (sql.contains(" ") ? "(" + sql + ")" : sql);
     }
@@ -126,7 +126,7 @@ final class DdlGenerator {
         return "CREATE VIEW " + name(view) + " " + columnNames(view.columns().stream()) + " AS\n    " + view.sql();
     }
 
-    /** Returns the statement that creates an index or a unique constraint. An unfinished build starts again. */
+    /** Returns the statement that creates an index or a unique constraint. An unfinished index gets ONLINE NOWAIT. */
     static String createIndex(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
         String build = index.isPublic() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());

@@ -74,7 +74,7 @@ final class DdlScript {
         return script.statements;
     }
 
-    /** Returns the objects of a class by name, so that the script does not depend on the order of creation. */
+    /** Returns the objects of a class sorted by name, so that the script does not depend on the order of creation. */
     private <T extends SchemaObject> List<T> objects(Class<T> type) {
         return objects.values().stream()
                 .filter(type::isInstance)

@@ -67,8 +67,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     /** Sorts objects by name and omits the temporary objects of other sessions. */
     private <T extends SchemaObject> List<T> visible(Collection<T> objects) {
         return objects.stream()
-                .filter(object ->
-                        !object.name().isTemporary() || object.name().schema().equals(path.temporarySchema()))
+                .filter(object -> path.canAccess(object.name().schema()))
                 .sorted(Comparator.comparing(
                         SchemaObject::name,
                         Comparator.comparing(TableName::schema).thenComparing(TableName::name)))
