@@ -210,7 +210,8 @@ createIndex
     ;
 
 indexKey
-    : expression ((IDENTIFIER DOT)? operatorClass=IDENTIFIER)? (ASC | DESC)? (NULLS (FIRST | LAST))?
+    : expression ((identifier DOT)? operatorClass=(IDENTIFIER | QUOTED_IDENTIFIER))?
+        (ASC | DESC)? (NULLS (FIRST | LAST))?
     ;
 
 // Requests a build that does not block writes.

@@ -303,7 +303,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
 
     @Override
     public @Nullable String getSchema() throws SQLException {
-        return callLocked(session::schema);
+        return this.<@Nullable String>callLocked(session::schema);
     }
 
     /** Sets the schema by its stored name, which is lower case unless it was created with quotes. */

@@ -45,8 +45,8 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     /** A B-tree answers every query that a hash index does. */
     private static final Set<String> INDEX_METHODS = Set.of("btree", "hash");
     /** The operator classes that order values as Tarn does, which compares strings by code point. */
-    private static final Pattern OPERATOR_CLASSES = Pattern.compile(
-            "(?i)((text|varchar|bpchar)(_pattern)?|int[248]|bool|uuid|date|timestamp(tz)?|numeric)_ops");
+    private static final Pattern OPERATOR_CLASSES =
+            Pattern.compile("((text|varchar|bpchar)(_pattern)?|int[248]|bool|uuid|date|timestamp(tz)?|numeric)_ops");
 
     private final AstBuilder builders;
     private final SourceText source;
@@ -248,7 +248,10 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     private SortItem indexKey(TarnParser.IndexKeyContext context) {
         if (context.operatorClass != null
-                && !OPERATOR_CLASSES.matcher(context.operatorClass.getText()).matches()) {
+                && !OPERATOR_CLASSES
+                        .matcher(
+                                builders.names.identifier(context.operatorClass).text())
+                        .matches()) {
             throw source.unsupported(context, "operator class \"" + context.operatorClass.getText() + "\"");
         }
         NullOrder nulls = context.NULLS() == null

@@ -154,7 +154,8 @@ final class CreateIndexPlan implements CommandPlan {
 
     private static String label(Expression key) {
         if (key instanceof Cast cast) {
-            return label(cast.operand());
+            String operand = label(cast.operand());
+            return operand.equals("expr") ? cast.type().name().last().text() : operand;
         }
         if (key instanceof FunctionCall call) {
             return call.name().last().text();

@@ -1,0 +1,90 @@
+package org.tarndb.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
+
+/** Loads the output of a real pg_dump through the shell, and compares the result with the original database. */
+@Tag("interop")
+class PgDumpTest {
+    private static final List<String> QUERIES = List.of(
+            "SELECT c::text FROM customer c ORDER BY id",
+            "SELECT o::text FROM \"Sales\".\"order\" o ORDER BY id",
+            "SELECT r::text FROM revenue r ORDER BY id",
+            "SELECT r::text FROM ranking r ORDER BY id",
+            "SELECT obj_description('customer'::regclass) || col_description('customer'::regclass, 2)",
+            "INSERT INTO customer (email) VALUES ('new@example.org') RETURNING (id, tier, profile, score)::text",
+            "INSERT INTO \"Sales\".\"order\" (customer, price, quantity) VALUES (3, 2, 4) RETURNING (id, ticket, total)::text");
+    private static final List<String> VIOLATIONS = List.of(
+            "INSERT INTO customer (email) VALUES ('BO@example.com')",
+            "UPDATE customer SET tier = 'other'",
+            "UPDATE customer SET referrer = 99",
+            "UPDATE \"Sales\".\"order\" SET id = 1",
+            "UPDATE \"Sales\".\"order\" SET price = 0",
+            "DROP SEQUENCE ticket",
+            "DROP TYPE \"Sales\".status");
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({
+        "plain, --format=plain, 1",
+        "inserts, --column-inserts --quote-all-identifiers, 1",
+        "clean, --clean --if-exists, 2"
+    })
+    void loadsDump(String name, String options, int loads) throws Exception {
+        String postgres = PostgresServer.url().replace("/postgres?", "/dump_" + name + "?");
+        execute(PostgresServer.url(), "CREATE DATABASE dump_" + name);
+        execute(postgres, Files.readString(Path.of("src/test/sql/pg-dump-source.sql")));
+        Path dump = directory.resolve("dump.sql");
+        List<String> arguments = new ArrayList<>(List.of(options.split(" ", -1)));
+        arguments.addAll(List.of("--no-owner", "--no-privileges", "--file=" + dump, postgres.replace("jdbc:", "")));
+        ExternalPrograms.run("pg_dump", arguments.toArray(String[]::new));
+
+        String tarn = "jdbc:tarn:" + directory.resolve("db");
+        for (int i = 0; i < loads; i++) {
+            ShellRun.output("", tarn, "-f", dump.toString());
+        }
+
+        for (String sql : QUERIES) {
+            assertEquals(execute(postgres, sql), execute(tarn, sql), sql);
+        }
+        for (String sql : VIOLATIONS) {
+            assertEquals(failure(postgres, sql), failure(tarn, sql), sql);
+        }
+    }
+
+    private static String failure(String url, String sql) {
+        return assertThrows(SQLException.class, () -> execute(url, sql), sql).getSQLState();
+    }
+
+    private static List<String> execute(String url, String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            if (statement.execute(sql)) {
+                ResultSet rows = statement.getResultSet();
+                while (rows.next()) {
+                    values.add(rows.getString(1));
+                }
+            }
+        }
+        return values;
+    }
+}
