@@ -41,6 +41,6 @@ COMMIT;
 -- @reopen
 INSERT INTO job (id, s, doc) VALUES (103, 'queued', '{"n": 101.0}');
 --> ERROR 23505
-SELECT s FROM job WHERE id > 100 ORDER BY s;
---> draft
---> queued
+SELECT s, open FROM job WHERE id > 100 ORDER BY s;
+--> draft|false
+--> queued|true

@@ -242,7 +242,7 @@ class LanceFormatTest {
             assertEquals("t", metadata.get("tarn.table-name"));
             assertEquals("id", metadata.get("tarn.row-key"));
             assertEquals(
-                    "CHARACTER VARYING",
+                    "character varying",
                     dataset.getSchema().findField("name").getMetadata().get("tarn.sql-type"));
         }
     }

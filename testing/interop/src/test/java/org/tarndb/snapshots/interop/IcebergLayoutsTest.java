@@ -162,10 +162,10 @@ class IcebergLayoutsTest {
     @Test
     void readsSnapshotsAfterPartitionColumnsChange() throws IOException {
         published.fillWithAllTypes(60, new Random(8));
-        published.publish(new LayoutOptions("c2, bucket(2, c17)", "c3"));
+        published.publish(new LayoutOptions("c2, bucket(2, c17)", "c4"));
         List<String> first = IcebergRows.expected(published.database);
         TableDef table = TableAlterations.withoutColumn(published.database.table(1), 17);
-        table = TableAlterations.withoutColumn(table, 3);
+        table = TableAlterations.withoutColumn(table, 4);
         table = TableAlterations.withChangedColumn(table, 2, new ColumnDef("renamed", SqlType.SMALLINT, true, null));
         published.database.define(table);
         published.publish(new LayoutOptions("renamed", null));
