@@ -74,7 +74,7 @@ class StatementResultsTest {
     @Test
     void mergesUncastParameters() throws SQLException {
         try (PreparedStatement merge = connection.prepareStatement(
-                "MERGE INTO t USING (SELECT ?::int AS id, ? AS k) s ON t.id = s.id WHEN MATCHED THEN UPDATE SET k = s.k WHEN NOT MATCHED THEN INSERT VALUES (s.id, s.k)",
+                "MERGE INTO t USING (SELECT ? AS id, ? AS k) s ON t.id = s.id WHEN MATCHED THEN UPDATE SET k = s.k WHEN NOT MATCHED THEN INSERT VALUES (s.id, s.k)",
                 new String[] {"k"})) {
             for (String key : List.of("a", "b")) {
                 merge.setInt(1, 1);

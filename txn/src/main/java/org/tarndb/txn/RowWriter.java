@@ -59,6 +59,9 @@ public final class RowWriter {
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private final List<Insertion> insertions = new ArrayList<>(0);
 
+    /** The rows of a bulk insert that are not in the write set yet. */
+    private WriteSet.@Nullable Editor bulk;
+
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
         this.view = view;
@@ -93,16 +96,37 @@ public final class RowWriter {
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
     public void checkUniqueKeys() {
-        uniqueChecks.run();
+        if (!uniqueChecks.isEmpty()) {
+            endBulkInsert();
+            uniqueChecks.run();
+        }
     }
 
     UniqueChecks uniqueChecks() {
         return uniqueChecks;
     }
 
+    /** Declares that the rest of the statement only calls {@link #insert}, for one table, so that writes can be batched. */
+    public void beginBulkInsert(TableDef table) {
+        bulk = transaction.changes().writeSet().edit(table.id());
+    }
+
+    private void endBulkInsert() {
+        WriteSet.Editor rows = bulk;
+        bulk = null;
+        if (rows != null && rows.addedBytes() > 0) {
+            transaction.setChanges(transaction.changes().withWriteSet(rows.build()));
+        }
+    }
+
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        // No other transaction can reach a table that this one has created.
+        if (bulk == null || statement.tip().table(table.id()) != null) {
+            statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        }
+        byte[] own = bulk != null
+                ? bulk.get(key)
+                : transaction.changes().writeSet().changesOf(table.id()).get(key);
         if (own == null) {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
@@ -282,7 +306,12 @@ public final class RowWriter {
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         check(table, key, newRow);
         lockUniqueKeys(table, key, oldRow, newRow);
-        transaction.putRow(table.id(), key, newRow);
+        if (bulk == null) {
+            transaction.putRow(table.id(), key, newRow);
+        } else {
+            bulk.put(key, newRow);
+            transaction.reserveMemory(bulk.addedBytes());
+        }
     }
 
     void check(TableDef table, byte[] key, byte[] row) {
@@ -356,6 +385,7 @@ public final class RowWriter {
 
     /** Completes primary key updates, runs referential actions, and checks the immediate constraints. */
     void finish() {
+        endBulkInsert();
         reinsertMovedRows();
         ForeignKeyEnforcer keys = foreignKeys;
         while (keys != null && keys.runActions()) {

@@ -41,6 +41,10 @@ final class UniqueChecks {
         addedKeys.add(new AddedKey(table, index, key, rowKey));
     }
 
+    boolean isEmpty() {
+        return addedKeys.isEmpty();
+    }
+
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
         for (AddedKey added : addedKeys) {

@@ -8,6 +8,7 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -26,6 +27,7 @@ final class DateTimeParser {
     private static final int MAX_LENGTH = 200;
     private static final int MAX_OFFSET_HOURS = 15;
     private static final long NO_TIME = -1;
+    private static final String PLAIN_FORMAT = "0000-00-00 00:00:00";
 
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,]+");
     private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+)");
@@ -59,6 +61,32 @@ final class DateTimeParser {
         this.type = type;
         this.input = text.trim().toLowerCase(Locale.ROOT);
         this.token = SEPARATOR.matcher(input);
+    }
+
+    /** Parses the most common ISO forms quickly, for bulk loads. Returns null for any other text. */
+    static @Nullable LocalDateTime parsePlain(String text) {
+        if (text.length() != PLAIN_FORMAT.length() && text.length() != PLAIN_FORMAT.indexOf(' ')) {
+            return null;
+        }
+        int[] fields = new int[6];
+        int field = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (PLAIN_FORMAT.charAt(i) == '0' && c >= '0' && c <= '9') {
+                fields[field] = fields[field] * 10 + (c - '0');
+            } else if (c == PLAIN_FORMAT.charAt(i)) {
+                field++;
+            } else {
+                return null;
+            }
+        }
+        try {
+            return fields[0] == 0
+                    ? null
+                    : LocalDateTime.of(fields[0], fields[1], fields[2], fields[3], fields[4], fields[5]);
+        } catch (DateTimeException e) {
+            return null; // The full parser accepts leap seconds and reports errors.
+        }
     }
 
     long parse(ZoneId sessionZone) {

@@ -3,6 +3,7 @@ package org.tarndb.storage.type;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
 
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 
 /** The DATE, TIME, TIMESTAMP and TIMESTAMP WITH TIME ZONE types. */
@@ -16,7 +17,15 @@ final class DateTimeType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        return new DateTimeParser(text, this).parse(zone);
+        LocalDateTime plain = kind() == TypeKind.TIME ? null : DateTimeParser.parsePlain(text);
+        if (plain == null) {
+            return new DateTimeParser(text, this).parse(zone);
+        }
+        if (kind() == TypeKind.DATE) {
+            return plain.toLocalDate().toEpochDay();
+        }
+        long local = DateTimes.toMicros(plain);
+        return dependsOnZone() ? DateTimes.fromLocal(local, zone) : local;
     }
 
     @Override

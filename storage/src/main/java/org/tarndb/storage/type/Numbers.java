@@ -108,6 +108,10 @@ public final class Numbers {
 
     /** Parses a finite number in the syntax of a numeric type, without checking the type's range. */
     static BigDecimal parse(String text, SqlType type) {
+        BigDecimal plain = parsePlain(text, !type.kind().isInteger());
+        if (plain != null) {
+            return plain;
+        }
         String number = text.trim();
         if (number.length() > MAX_INTEGER_DIGITS + MAX_SCALE + "-.".length()) {
             throw outOfRange(text, type);
@@ -125,6 +129,25 @@ public final class Numbers {
         }
     }
 
+    /** Parses a short number such as {@code -12.5} quickly, for bulk loads. Returns null for any other text. */
+    private static @Nullable BigDecimal parsePlain(String text, boolean allowsPoint) {
+        int start = text.startsWith("-") ? 1 : 0;
+        int point = allowsPoint ? text.indexOf('.', start + 1) : -1;
+        if (text.length() == start || text.length() > 18) {
+            return null;
+        }
+        long digits = 0;
+        for (int i = start; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c >= '0' && c <= '9') {
+                digits = digits * 10 + (c - '0');
+            } else if (i != point) {
+                return null;
+            }
+        }
+        return BigDecimal.valueOf(start == 0 ? digits : -digits, point < 0 ? 0 : text.length() - point - 1);
+    }
+
     private static BigDecimal parseNonDecimal(String text, SqlType type) {
         Matcher matcher = NON_DECIMAL.matcher(text.trim());
         if (!matcher.matches()) {
@@ -136,6 +159,9 @@ public final class Numbers {
 
     /** Parses NaN or an infinity. Returns null for any other text. */
     static @Nullable Double parseNonFinite(String text) {
+        if (!text.isEmpty() && Character.isDigit(text.charAt(0))) {
+            return null;
+        }
         return switch (text.trim().toLowerCase(Locale.ROOT)) {
             case "nan" -> Double.NaN;
             case "infinity", "+infinity", "inf", "+inf" -> Double.POSITIVE_INFINITY;

@@ -70,6 +70,17 @@ final class RowChangeApplier {
             record(0, key, rows.get(key), deleted ? null : cursor.value());
             return deleted ? rows.remove(key) : rows.put(key, cursor.value());
         }
+        if (before.rows().isEmpty()) { // The first load of a table can adopt the tree of the write set.
+            TreeEditor<byte[]> loaded = changes.edit();
+            for (int i = 0; cursor.next(); i++) {
+                boolean deleted = cursor.value() == WriteSet.DELETED;
+                record(i, cursor.key(), null, deleted ? null : cursor.value());
+                if (deleted) {
+                    loaded.remove(keys[i]);
+                }
+            }
+            return loaded.build();
+        }
         TreeEditor<byte[]> rows = before.rows().edit();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();

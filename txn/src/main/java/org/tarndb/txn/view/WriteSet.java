@@ -1,7 +1,9 @@
 package org.tarndb.txn.view;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.tree.TreeEditor;
 
 /**
  * A transaction's row changes: for each table, a tree from row key to the new row or {@link #DELETED}. Immutable, so a
@@ -102,9 +104,47 @@ public final class WriteSet {
     /** Returns a copy with one row written or deleted. */
     public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted) {
         Tree<byte[]> before = changesOf(tableId);
-        byte[] replaced = before.get(rowKey);
-        long added = ENTRY_BYTES + rowKey.length + rowOrDeleted.length;
-        long freed = replaced == null ? 0 : ENTRY_BYTES + rowKey.length + replaced.length;
+        long added = entryBytes(rowKey, rowOrDeleted);
+        long freed = entryBytes(rowKey, before.get(rowKey));
         return with(tableId, before.put(rowKey, rowOrDeleted), bytes + added - freed, writtenBytes + added);
+    }
+
+    private static long entryBytes(byte[] rowKey, byte @Nullable [] row) {
+        return row == null ? 0 : ENTRY_BYTES + rowKey.length + row.length;
+    }
+
+    /** Starts a batch of writes to one table, which copies fewer tree nodes than repeated calls to {@link #put}. */
+    public Editor edit(long tableId) {
+        return new Editor(tableId);
+    }
+
+    /** A mutable copy of one table's changes. Not thread-safe. */
+    public final class Editor {
+        private final long tableId;
+        private final TreeEditor<byte[]> rows;
+        private long added;
+        private long freed;
+
+        private Editor(long tableId) {
+            this.tableId = tableId;
+            this.rows = changesOf(tableId).edit();
+        }
+
+        public byte @Nullable [] get(byte[] rowKey) {
+            return rows.get(rowKey);
+        }
+
+        public void put(byte[] rowKey, byte[] row) {
+            added += entryBytes(rowKey, row);
+            freed += entryBytes(rowKey, rows.put(rowKey, row));
+        }
+
+        public long addedBytes() {
+            return added;
+        }
+
+        public WriteSet build() {
+            return with(tableId, rows.build(), bytes + added - freed, writtenBytes + added);
+        }
     }
 }

@@ -61,6 +61,11 @@ public record TableModify(
         return new TableModify(Operation.INSERT, target, null, List.of(), null, List.of(), List.of(), List.of());
     }
 
+    /** Returns whether the statement is a plain insert that may have more than one row. */
+    boolean isBulkInsert() {
+        return operation == Operation.INSERT && onConflict == null && (operators != null || actions.size() != 1);
+    }
+
     @Override
     public Result run(StatementScope scope, StatementContext context) {
         if (operators == null) {

@@ -42,6 +42,9 @@ public final class TableWriter {
                 : rows.upsert(table, onConflict.arbiters(), onConflict.action().kind() == Action.Kind.UPDATE);
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), MemoryBudget.ofDefault());
         this.current = new CurrentRow(table);
+        if (plan.isBulkInsert()) {
+            rows.beginBulkInsert(table);
+        }
     }
 
     /** Performs the actions for one source row. */
