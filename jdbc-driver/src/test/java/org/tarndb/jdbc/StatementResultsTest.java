@@ -87,6 +87,15 @@ class StatementResultsTest {
     }
 
     @Test
+    void returnsRowsOfStatementWithUntypedCommonTable() throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(
+                "WITH c AS (SELECT ? AS n) INSERT INTO t (n) SELECT n FROM c RETURNING n")) {
+            insert.setInt(1, 9);
+            assertEquals(List.of(9), column(insert.executeQuery(), 1));
+        }
+    }
+
+    @Test
     void returnsOneResultPerStatement() throws SQLException {
         try (PreparedStatement script = connection.prepareStatement(
                 "CREATE TABLE u (a INT); INSERT INTO u VALUES (?), (?); SELECT a + ? FROM u; DELETE FROM u RETURNING '{}'::jsonb ?? '?'")) {
