@@ -339,3 +339,10 @@ SELECT * FROM docs WHERE data ->> 'k' IN ('new', 'k7');
 --> 7|{"k": "new"}
 SELECT count(*) FROM docs WHERE (data #>> '{n}')::int = 7 AND data ? 'n';
 --> 29
+
+-- A cast of JSON null is NULL, even if the column is NOT NULL.
+CREATE TABLE json_nulls (id integer NOT NULL, doc jsonb NOT NULL);
+INSERT INTO json_nulls VALUES (1, 'null');
+--> COUNT 1
+SELECT count(*) FROM json_nulls WHERE id NOT IN (SELECT doc::integer FROM json_nulls);
+--> 0

@@ -15,7 +15,8 @@ import org.tarndb.storage.type.TypeKind;
 public record CastExpr(Expr operand, SqlType type) implements Expr {
     @Override
     public boolean nullable() {
-        return operand.nullable();
+        // A JSON null becomes SQL NULL when it is cast to a number or a boolean.
+        return operand.nullable() || operand.type().kind() == TypeKind.JSONB;
     }
 
     @Override
