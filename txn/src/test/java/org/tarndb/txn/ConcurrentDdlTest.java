@@ -151,9 +151,9 @@ class ConcurrentDdlTest {
                         null,
                         createKeyedTable("U", "KEY_1"),
                         createKeyedTable("V", "KEY_1"),
-                        ErrorCode.DUPLICATE_OBJECT),
+                        ErrorCode.DUPLICATE_TABLE),
                 Arguments.of("index", null, createIndex("I"), createIndex("I"), ErrorCode.DUPLICATE_TABLE),
-                Arguments.of("schema", null, createSchema("S"), createSchema("S"), ErrorCode.DUPLICATE_TABLE),
+                Arguments.of("schema", null, createSchema("S"), createSchema("S"), ErrorCode.DUPLICATE_SCHEMA),
                 Arguments.of(
                         "dropped index", createIndex("I"), dropIndex("I"), dropIndex("I"), ErrorCode.UNDEFINED_OBJECT),
                 Arguments.of(

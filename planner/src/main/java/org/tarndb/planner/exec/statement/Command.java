@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.StatementScope;
 
 /** A command plan whose behavior is a lambda. The lambda must not capture session state, because plans are shared. */
 public record Command(String command, List<ResultColumn> columns, List<SqlType> parameterTypes, Body body)
@@ -29,11 +28,6 @@ public record Command(String command, List<ResultColumn> columns, List<SqlType> 
             action.accept(session);
             return null;
         });
-    }
-
-    /** Creates a command that runs entirely inside {@link SessionControl#write}. */
-    public static Command transactional(String name, Consumer<StatementScope> action) {
-        return of(name, session -> session.write(action));
     }
 
     /** Creates a command that has no parameters and returns rows. */
