@@ -79,4 +79,13 @@ class CsvImportTest {
     void joinsOpenTransaction() throws IOException {
         assertEquals("schema,name,type\n", csv("BEGIN;\n" + importOf("a\n1") + "ROLLBACK; SHOW TABLES"));
     }
+
+    @Test
+    void joinsTransactionAfterMistypedCommit() throws IOException {
+        ShellRun run = ShellRun.of(
+                "BEGIN; COMMIT now;\n" + importOf("a\n1") + "TABLE t; ROLLBACK; SHOW TABLES",
+                "--continue-on-error",
+                "--format=csv");
+        assertEquals("a\n1\nschema,name,type\n", run.out());
+    }
 }

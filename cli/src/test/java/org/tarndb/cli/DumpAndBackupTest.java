@@ -145,4 +145,18 @@ class DumpAndBackupTest {
         assertEquals(0, tarn(command, "--help"));
         assertEquals(0, tarn(command, "--version"));
     }
+
+    @Test
+    void dumpReloadsInAnotherTimeZone() {
+        csv("""
+                SET TIME ZONE 'Asia/Tokyo';
+                CREATE TABLE t (at timestamptz DEFAULT '2020-01-01' CHECK (at = '2020-01-01'));
+                CREATE VIEW v AS SELECT at, '2020-01-01' AS label FROM t WHERE at = ANY ('{2020-01-01}');
+                INSERT INTO t DEFAULT VALUES
+                """, path("a"));
+        assertEquals(
+                "at,label\n" + "2019-12-31 15:00:00+00,2020-01-01\n".repeat(2),
+                csv("SET TIME ZONE 'UTC';" + dump(new StringWriter(), path("a"))
+                        + "INSERT INTO t DEFAULT VALUES; TABLE v"));
+    }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -233,5 +234,22 @@ class ShellScriptTest {
                 \\d t
                 """));
         assertTrue(output("\\d information_schema.tables").contains("table_type"));
+    }
+
+    @Test
+    void warnsAboutUncommittedChangesWithoutAutoCommit() {
+        assertEquals(
+                "WARNING: the open transaction was rolled back\n",
+                ShellRun.of("SET autocommit = off; CREATE TABLE t (a int)").err());
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void readsTokensThatSpanManyLines() {
+        String lines = "it''s;\n\\q\n".repeat(20_000);
+        assertEquals(
+                "a,b\n180000,200000\n",
+                ShellRun.csv(
+                        "/* /*" + lines + "*/\n*/ SELECT length('" + lines + "') a, length($x$" + lines + "$x$) b;"));
     }
 }

@@ -41,7 +41,7 @@ import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
-final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
+final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, TransactionProbe {
     private static final String ISOLATION_SETTING = "transaction_isolation";
 
     /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
@@ -212,6 +212,11 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams {
     }
 
     // Transactions
+
+    @Override
+    public boolean inTransaction() throws SQLException {
+        return callLocked(session::inTransaction);
+    }
 
     @Override
     public boolean getAutoCommit() throws SQLException {

@@ -2,6 +2,7 @@ package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -45,7 +46,6 @@ class FunctionsTest {
                 "repeat('a', 5000000) LIKE '%' || repeat('a', 1000000) || 'b'",
                 "strpos(repeat('a', 5000000), repeat('a', 1000000) || 'b')",
                 "replace(repeat('a', 5000000), repeat('a', 1000000) || 'b', '')",
-                "ltrim(repeat('a', 5000000), repeat('b', 1000000) || 'a')",
                 "pg_sleep(1000)"
             })
     void timeoutStopsExpensiveCall(String expression) throws SQLException {
@@ -56,6 +56,21 @@ class FunctionsTest {
                     SQLException.class,
                     () -> statement.executeQuery("SELECT " + expression).next());
             assertEquals("57014", error.getSQLState(), error.getMessage());
+        }
+    }
+
+    @ParameterizedTest
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @ValueSource(
+            strings = {
+                "ltrim(repeat('a', 5000000), repeat('b', 1000000) || 'a') = ''",
+                "rtrim(repeat('a', 5000000), repeat('b', 1000000) || 'a') = ''",
+                "round(ln(2e-16000), 6) = -36840.668341"
+            })
+    void finishesWithExtremeArguments(String condition) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            assertTrue(statement.executeQuery("SELECT 1 WHERE " + condition).next());
         }
     }
 }

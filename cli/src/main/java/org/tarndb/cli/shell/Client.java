@@ -11,7 +11,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,7 @@ import org.tarndb.cli.shell.output.ResultRows;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.jdbc.CopyStreams;
 import org.tarndb.jdbc.IndexBuildWatcher;
+import org.tarndb.jdbc.TransactionProbe;
 import org.tarndb.planner.api.IndexBuildProgress;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */
@@ -43,7 +43,6 @@ final class Client implements AutoCloseable {
     private final DatabaseUrl url;
     private final Output output;
     private final Connection connection;
-    private boolean inTransactionBlock;
 
     private volatile CountDownLatch canceled = new CountDownLatch(1);
     private volatile @Nullable Statement running;
@@ -68,8 +67,9 @@ final class Client implements AutoCloseable {
         return url.isInMemory();
     }
 
-    boolean inTransactionBlock() {
-        return inTransactionBlock;
+    boolean inTransaction() throws SQLException {
+        return connection.isValid(0)
+                && connection.unwrap(TransactionProbe.class).inTransaction();
     }
 
     /** Runs an operation that {@link #cancel} can stop. */
@@ -102,10 +102,7 @@ final class Client implements AutoCloseable {
 
     /** Runs a statement of a script and prints its outcome. */
     void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
-        if (Set.of("COMMIT", "END", "ROLLBACK", "ABORT").contains(entry.verb())
-                && !entry.words().contains("TO")) {
-            inTransactionBlock = false;
-        }
+
         try (Reader data = entry.isCopyFromStdin() ? script.copyData() : null) {
             run(statement -> {
                 if (entry.isCopyToStdout()) {
@@ -118,7 +115,6 @@ final class Client implements AutoCloseable {
                 executeAndPrint(statement, entry);
             });
         }
-        inTransactionBlock |= entry.verb().equals("BEGIN") || entry.verb().equals("START");
     }
 
     private void copyOut(Statement statement, ScriptEntry entry) throws SQLException, IOException {
@@ -228,7 +224,7 @@ final class Client implements AutoCloseable {
     public synchronized void close() throws SQLException {
         try (connection;
                 Connection second = monitor) {
-            if (inTransactionBlock) {
+            if (inTransaction()) {
                 output.notice("WARNING: the open transaction was rolled back");
             }
         }

@@ -183,7 +183,7 @@ final class CsvImport {
                 + columns.stream()
                         .map(column -> column + " " + types.get(column))
                         .collect(Collectors.joining(", ", " (", ")"));
-        boolean nested = client.inTransactionBlock() || !client.connection().getAutoCommit();
+        boolean nested = client.inTransaction() || !client.connection().getAutoCommit();
         // This statement cannot be canceled, so the rollback also runs after Ctrl-C.
         try (Statement control = client.connection().createStatement()) {
             control.execute(nested ? "SAVEPOINT tarn_import" : "BEGIN");

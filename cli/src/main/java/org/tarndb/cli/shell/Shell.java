@@ -73,7 +73,7 @@ final class Shell {
         ScriptEntry unfinished = null;
         while (!quit && client.connection().isValid(0)) {
             String text = editor.read(
-                    client.inTransactionBlock() ? "tarn=*> " : "tarn=> ",
+                    client.inTransaction() ? "tarn=*> " : "tarn=> ",
                     unfinished == null ? "" : unfinished.text() + "\n");
             if (text == null) {
                 return;

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -31,6 +32,7 @@ public final class Coercer {
 
     private final ParameterTypes parameters;
     private final IdentityHashMap<Object, SqlType> enumLiterals = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Object, SqlType> localTimeLiterals = new IdentityHashMap<>(0);
 
     Coercer(ParameterTypes parameters) {
         this.parameters = parameters;
@@ -74,7 +76,21 @@ public final class Coercer {
         Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
         boolean local = type.dependsOnZone()
                 && !Objects.equals(value, Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.ofHours(1)));
-        return local ? new CastExpr(new Literal(SqlType.TEXT, text), type) : new Literal(type, value);
+        if (text == null || !local) {
+            return new Literal(type, value);
+        }
+        localTimeLiterals.put(text, type);
+        return new CastExpr(new Literal(SqlType.TEXT, text), type);
+    }
+
+    /**
+     * Adds a zone's offset to a bound literal whose value depends on the time zone. Other literals are returned as is.
+     *
+     * @param literal the string instance in the syntax tree
+     */
+    public String withOffset(String literal, ZoneId zone) {
+        SqlType type = localTimeLiterals.get(literal);
+        return type == null ? literal : type.format(type.parse(literal, zone), zone);
     }
 
     /** Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock. */

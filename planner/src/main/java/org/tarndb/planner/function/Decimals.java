@@ -108,7 +108,12 @@ public final class Decimals {
     private static BigDecimal ln(BigDecimal x, MathContext precision) {
         // Near 1, the leading digits cancel out.
         MathContext extended = precision(precision.getPrecision() - Math.min(0, lnWeight(x)));
-        return BigDecimalMath.log(x.round(extended), extended);
+        BigDecimal rounded = x.round(extended);
+        // The library splits off the exponent only of large arguments, and converges very slowly for tiny ones.
+        return weight(x) < -1
+                ? BigDecimalMath.log(BigDecimal.ONE.divide(rounded, extended), extended)
+                        .negate()
+                : BigDecimalMath.log(rounded, extended);
     }
 
     static BigDecimal log(BigDecimal base, BigDecimal x) {

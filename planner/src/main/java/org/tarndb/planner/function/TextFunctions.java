@@ -2,11 +2,13 @@ package org.tarndb.planner.function;
 
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -259,7 +261,8 @@ final class TextFunctions implements FunctionLibrary {
 
     static String trimStart(String text, String characters, Arguments a) {
         int start = 0;
-        while (start < text.length() && characters.indexOf(text.codePointAt(start)) >= 0) {
+        IntPredicate trimmed = anyOf(characters);
+        while (start < text.length() && trimmed.test(text.codePointAt(start))) {
             a.checkCancelled();
             start += Character.charCount(text.codePointAt(start));
         }
@@ -268,11 +271,22 @@ final class TextFunctions implements FunctionLibrary {
 
     static String trimEnd(String text, String characters, Arguments a) {
         int end = text.length();
-        while (end > 0 && characters.indexOf(text.codePointBefore(end)) >= 0) {
+        IntPredicate trimmed = anyOf(characters);
+        while (end > 0 && trimmed.test(text.codePointBefore(end))) {
             a.checkCancelled();
             end -= Character.charCount(text.codePointBefore(end));
         }
         return text.substring(0, end);
+    }
+
+    /** Returns a test for code points that takes bounded time, so that the caller polls cancellation often enough. */
+    private static IntPredicate anyOf(String characters) {
+        if (characters.length() <= Byte.MAX_VALUE) {
+            return c -> characters.indexOf(c) >= 0;
+        }
+        BitSet set = new BitSet();
+        characters.codePoints().forEach(set::set);
+        return set::get;
     }
 
     static String concat(String first, String second) {

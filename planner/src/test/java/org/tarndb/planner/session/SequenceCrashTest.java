@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
@@ -149,6 +152,19 @@ class SequenceCrashTest {
             assertEquals("[[7, 1, text]]", client.text("SELECT a, n, obj_description('v') FROM v"));
             client.run("DROP TABLE t CASCADE");
             assertEquals(List.of(), List.copyOf(client.session().catalog().objects()));
+        });
+    }
+
+    @Test
+    void fullDiskFailsOnlyTheStatement() {
+        SimulatedFileSystem files = after(new SimulatedFileSystem(), "CREATE TABLE t (id serial)");
+        withDatabase(files, client -> {
+            client.run("SET autocommit = off");
+            client.run("INSERT INTO t VALUES (0)");
+            files.fail(Operation.WRITE, "**.journal", 0, 1, Fault.DISK_FULL);
+            TarnException error = assertThrows(TarnException.class, () -> client.run("INSERT INTO t DEFAULT VALUES"));
+            assertEquals(ErrorCode.DISK_FULL, error.code());
+            assertEquals(1, number(client, "SELECT count(*) FROM t"));
         });
     }
 }

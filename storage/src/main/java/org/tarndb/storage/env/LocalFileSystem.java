@@ -39,7 +39,9 @@ enum LocalFileSystem implements FileSystem {
                 Files.createFile(file);
             } else if (!Files.isRegularFile(file)) {
                 // RandomAccessFile would create a missing file in "rw" mode.
-                throw new NoSuchFileException(file.toString());
+                throw Files.exists(file)
+                        ? new IOException("not a regular file")
+                        : new NoSuchFileException(file.toString());
             }
             return new LocalFile(file, new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw"));
         } catch (IOException e) {

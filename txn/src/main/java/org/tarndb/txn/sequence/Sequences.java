@@ -148,7 +148,11 @@ public final class Sequences {
             throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
                     .withDetail("The statement was waiting for a sequence position to be confirmed.");
         }
-        commit.awaitConfirmedForReader(env.waits());
+        TarnException cause = commit.rollbackCause();
+        if (cause != null) {
+            // Only the statement fails, so the error must not claim that the caller's transaction was rolled back.
+            throw cause.wrap(cause.code(), "could not store sequence position: " + cause.primaryMessage());
+        }
     }
 
     /** The state of one sequence. Mutable fields are guarded by the counter's monitor. */

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
@@ -19,6 +21,9 @@ import org.tarndb.parser.script.TokenClass;
  */
 public final class ScriptReader {
     private record Token(TokenClass kind, String text, int line) {}
+
+    /** The delimiter that starts a string, quoted identifier or comment. */
+    private static final Pattern OPENER = Pattern.compile("\\w?'|\"|/\\*|\\$[^$]*\\$");
 
     private final LineSource source;
     private final @Nullable LineSource externalData;
@@ -102,7 +107,7 @@ public final class ScriptReader {
         if (next == null) {
             return false;
         }
-        String text = (unclosed == null ? "" : unclosed.text()) + next + "\n";
+        String text = unclosed == null ? next + "\n" : extend(unclosed.text(), next);
         int firstLine = unclosed == null ? line : unclosed.line();
         unclosed = null;
         for (Highlighter.Span span : Highlighter.highlight(text)) {
@@ -120,6 +125,20 @@ public final class ScriptReader {
             }
         }
         return true;
+    }
+
+    /** Appends lines to an unclosed token until one may close it. Rescanning the token per line would be quadratic. */
+    private String extend(String token, String firstLine) throws IOException {
+        Matcher opener = OPENER.matcher(token);
+        String prefix = opener.lookingAt() ? opener.group() : token;
+        StringBuilder text = new StringBuilder(token);
+        for (String next = firstLine; next != null; next = readLine()) {
+            text.append(next).append('\n');
+            if (Highlighter.highlight(prefix + "\n" + next + "\n").size() > 1) {
+                break;
+            }
+        }
+        return text.toString();
     }
 
     private @Nullable String readLine() throws IOException {

@@ -122,20 +122,19 @@ final class ColumnDefinitions {
     }
 
     ColumnDef withDefault(ColumnDef column, Expression value) {
-        String sql = ddl.store(value, table);
+
         if (!RowExpressionService.columnNames(value).isEmpty()) {
             throw errorAt(value, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use column reference in DEFAULT expression");
         }
-        Expr bound = bind(value, null, column, "DEFAULT expressions");
+        BindContext context = ddl.newBindContext();
+        Expr bound = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindAssigned(value, column);
+        String sql = ddl.store(value, table, context);
         return column.withDefault(bound instanceof Literal literal && literal.value() == null ? null : sql);
     }
 
     /** Binds an expression that is assigned to a column. Its column references are the ordinals of {@code row}. */
     Expr bind(Expression value, @Nullable TableDef row, ColumnDef target, String clause) {
-        return new ExpressionBinder(
-                        new BindContext(ddl.latestNames(), null, ddl.session().cancellation()),
-                        row == null ? new RowScope() : RowScope.of(row, null),
-                        clause)
+        return new ExpressionBinder(ddl.newBindContext(), row == null ? new RowScope() : RowScope.of(row, null), clause)
                 .bindAssigned(value, target);
     }
 

@@ -12,7 +12,10 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -65,10 +68,12 @@ final class ConstraintSpecs {
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         CheckCondition.compile(node.condition(), table);
+        BindContext context = ddl.newBindContext();
+        new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
         List<String> columns = RowExpressionService.columnNames(node.condition());
         return new CheckDef(
                 name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),
-                ddl.store(node.condition(), table.name()));
+                ddl.store(node.condition(), table.name(), context));
     }
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {

@@ -16,7 +16,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.api.Rows;
@@ -65,7 +65,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }
         References references = planner.context().references();
-        ObjectReferences rewriter = new QueryRewriter(ddl.names(), references);
+        ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
         String sql = SqlPrinter.rewrite(node.query(), rewriter);
         requireUnambiguous(ddl, sql);
         Set<ObjectAddress> dependencies = dependencies(references, ddl.names().catalog());
@@ -148,9 +148,9 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
     private static final class QueryRewriter extends ObjectReferences {
         private final References references;
 
-        QueryRewriter(NameResolver names, References references) {
-            super(names);
-            this.references = references;
+        QueryRewriter(DdlContext ddl, BindContext bound) {
+            super(ddl.names(), ddl.withOffsets(bound));
+            this.references = bound.references();
         }
 
         @Override

@@ -5,11 +5,13 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -48,6 +50,16 @@ record DdlContext(SessionControl session, StatementScope scope) {
     /** Returns the resolver for the newest catalog, which includes the changes of this statement. */
     NameResolver latestNames() {
         return new NameResolver(catalog(), session.searchPath());
+    }
+
+    BindContext newBindContext() {
+        return new BindContext(latestNames(), null, session.cancellation());
+    }
+
+    /** Returns a mapping of bound literals to text that denotes the same instant in every session. */
+    UnaryOperator<String> withOffsets(BindContext bound) {
+        return literal ->
+                bound.coercer().withOffset(literal, session.context().session().zone());
     }
 
     Catalog catalog() {
@@ -125,7 +137,12 @@ record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Returns the SQL text to store for an expression of a table, and locks the sequences and types that it uses. */
     String store(Expression expression, TableName table) {
-        ObjectReferences references = ObjectReferences.inRowExpression(latestNames());
+        return store(expression, table, newBindContext());
+    }
+
+    /** Stores an expression that may depend on the time zone. It must have been bound in {@code bound}. */
+    String store(Expression expression, TableName table, BindContext bound) {
+        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), withOffsets(bound));
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {
             if (object.name().isTemporary() && !table.isTemporary()) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -128,7 +129,9 @@ final class IndexShapeBuilder {
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
     private String compile(Expression node) {
-        String sql = SqlPrinter.rewrite(node, ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns())));
+        String sql = SqlPrinter.rewrite(
+                node,
+                ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns()), UnaryOperator.identity()));
         new RowExpressionService().compile(table, sql);
         return sql;
     }

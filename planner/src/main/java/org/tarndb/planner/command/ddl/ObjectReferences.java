@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -32,10 +33,17 @@ class ObjectReferences implements SqlRewriter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
 
     private final NameResolver names;
+    private final UnaryOperator<String> literals;
     private final Set<SchemaObject> objects = new LinkedHashSet<>();
 
-    ObjectReferences(NameResolver names) {
+    private ObjectReferences(NameResolver names) {
+        this(names, UnaryOperator.identity());
+    }
+
+    /** Creates a rewriter that also passes each string literal through {@code literals}. */
+    ObjectReferences(NameResolver names, UnaryOperator<String> literals) {
         this.names = names;
+        this.literals = literals;
     }
 
     /** Returns whether a stored expression refers to a sequence or type. */
@@ -65,8 +73,8 @@ class ObjectReferences implements SqlRewriter {
     }
 
     /** Returns a rewriter that also removes the qualifiers of columns, so that their table can be renamed. */
-    static ObjectReferences inRowExpression(NameResolver names) {
-        return new ObjectReferences(names) {
+    static ObjectReferences inRowExpression(NameResolver names, UnaryOperator<String> literals) {
+        return new ObjectReferences(names, literals) {
             @Override
             public QualifiedName column(QualifiedName name) {
                 return QualifiedName.of(Identifiers.of(name.last().text()));
@@ -98,6 +106,11 @@ class ObjectReferences implements SqlRewriter {
         return parts.size() == 2 && SearchPath.isTemporary(parts.get(0))
                 ? names.catalog().object(new TableName(parts.get(0), parts.get(1)))
                 : names.find(name);
+    }
+
+    @Override
+    public String string(String text) {
+        return literals.apply(text);
     }
 
     @Override
