@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import org.tarndb.cli.demo.DemoCommand;
 import org.tarndb.cli.shell.ShellCommand;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.cli.support.DatabaseUrl;
 import picocli.CommandLine.Command;
 
 /** The top-level {@code tarn} command. */
@@ -17,6 +18,17 @@ public final class TarnCommand {
             // A configuration class that does nothing leaves the engine's loggers without a console handler.
             System.getProperties().putIfAbsent("java.util.logging.config.class", Object.class.getName());
         }
-        System.exit(Commands.create(new TarnCommand()).execute(args));
+        System.exit(run(args));
+    }
+
+    private static int run(String[] args) {
+        // Building picocli's model would take a third of the time to the prompt, so skip it if there are no options.
+        if (args.length == 1 && args[0].equals("shell")) {
+            return ShellCommand.runWithDefaults(DatabaseUrl.IN_MEMORY);
+        }
+        if (args.length == 2 && args[0].equals("shell") && !args[1].matches("[-@].*")) {
+            return ShellCommand.runWithDefaults(args[1]);
+        }
+        return Commands.create(new TarnCommand()).execute(args);
     }
 }

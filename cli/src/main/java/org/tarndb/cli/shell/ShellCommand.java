@@ -14,6 +14,7 @@ import org.tarndb.cli.shell.input.LineSource;
 import org.tarndb.cli.shell.output.Format;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.StandardStreams;
 import picocli.CommandLine.Command;
@@ -61,6 +62,18 @@ public final class ShellCommand extends BaseCommand {
         this.streams = streams;
     }
 
+    /** Runs the shell on a database with the default options, and returns the exit code. */
+    public static int runWithDefaults(String database) {
+        ShellCommand command = new ShellCommand();
+        command.database = database;
+        try {
+            return command.call();
+        } catch (SQLException | IOException | RuntimeException e) {
+            command.streams.err().println("tarn shell: " + Commands.describe(e));
+            return ExitCode.SOFTWARE;
+        }
+    }
+
     @Override
     public Integer call() throws SQLException, IOException {
         try (Terminal terminal = openTerminal();
@@ -93,6 +106,7 @@ public final class ShellCommand extends BaseCommand {
     private void runScripts(Shell shell) {
         if (commands.isEmpty() && files.isEmpty()) {
             shell.runFile("-");
+            return;
         }
         int command = 0;
         int file = 0;
