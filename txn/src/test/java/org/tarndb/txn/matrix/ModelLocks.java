@@ -18,6 +18,18 @@ final class ModelLocks {
         return queue.get(0) == writer;
     }
 
+    /** Returns the keys that the writer holds or waits for. */
+    List<Object> keysOf(ModelWriter writer) {
+        return queues.entrySet().stream()
+                .filter(entry -> entry.getValue().contains(writer))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    void releaseAllExcept(ModelWriter writer, List<Object> retained) {
+        keysOf(writer).stream().filter(key -> !retained.contains(key)).forEach(key -> cancelRequest(writer, key));
+    }
+
     void releaseAll(ModelWriter writer) {
         queues.values().forEach(queue -> queue.remove(writer));
         queues.values().removeIf(List::isEmpty);

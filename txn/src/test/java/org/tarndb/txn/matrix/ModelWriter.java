@@ -33,6 +33,7 @@ final class ModelWriter {
     private State state = State.IDLE;
     private NavigableMap<Long, @Nullable Row> writeSet = new TreeMap<>();
     private NavigableMap<Long, @Nullable Row> atSavepoint = new TreeMap<>();
+    private List<Object> locksAtSavepoint = List.of();
     private @Nullable ModelStatement statement;
     private Deque<List<Op>> pending = new ArrayDeque<>();
     private @Nullable ModelVersion commit;
@@ -195,10 +196,12 @@ final class ModelWriter {
 
     void setSavepoint() {
         atSavepoint = new TreeMap<>(writeSet);
+        locksAtSavepoint = locks.keysOf(this);
     }
 
     void rollbackToSavepoint() {
         writeSet = new TreeMap<>(atSavepoint);
+        locks.releaseAllExcept(this, locksAtSavepoint);
     }
 
     void rollback() {

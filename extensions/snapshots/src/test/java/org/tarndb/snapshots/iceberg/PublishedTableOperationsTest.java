@@ -112,7 +112,7 @@ class PublishedTableOperationsTest {
                 Types.NestedField.optional(2, "b", Types.LongType.get(), "free text"),
                 Types.NestedField.optional(3, "c", Types.DecimalType.of(9, 2), "DECIMAL(9, 3)"));
         assertEquals(
-                List.of("INTEGER", "BIGINT", "DECIMAL(9, 2)"),
+                List.of("integer", "bigint", "numeric(9,2)"),
                 IcebergSchemas.columns(schema).stream()
                         .map(FileColumn::sqlType)
                         .map(Object::toString)
