@@ -81,7 +81,7 @@ subscript
     ;
 
 fieldSelection
-    : DOT identifier
+    : DOT (identifier | STAR)
     ;
 
 parameter

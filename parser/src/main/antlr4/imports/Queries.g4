@@ -14,7 +14,7 @@ with
     ;
 
 commonTable
-    : identifier identifierList? AS (NOT? MATERIALIZED)? subquery
+    : identifier identifierList? AS (NOT? MATERIALIZED)? (subquery | LPAREN (insert | update | delete | merge) RPAREN)
     ;
 
 queryBody

@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,66 @@ class QueryPlanningTest {
         assertEquals(List.of("b"), column("SELECT s FROM t JOIN (SELECT ? AS id) p USING (id)", 2));
         assertEquals(List.of(4_000_000_000L), column("SELECT id * ? FROM t WHERE id = 2", 2_000_000_000L));
         assertFails("42883", "SELECT ? + ?", true, 1);
+    }
+
+    @Test
+    void treatsStringAsVarcharIfNoTypeIsImplied() throws SQLException {
+        assertEquals(List.of("\"a\""), column("SELECT to_jsonb(?)", "a"));
+    }
+
+    @Test
+    void usesDeclaredTypeOfNull() throws SQLException {
+        try (PreparedStatement update =
+                connection.prepareStatement("UPDATE t SET id = coalesce(v.k, id) FROM (VALUES (?)) v (k)")) {
+            update.setNull(1, Types.INTEGER);
+            assertEquals(3, update.executeUpdate());
+        }
+    }
+
+    @Test
+    void bindsParametersOfCommonTables() throws SQLException {
+        String series = " (n, s) AS (SELECT ?::int, ?::varchar(9) UNION ALL SELECT n + ?, (s || s)::varchar(9) FROM ";
+        assertEquals(
+                List.of("ab", "aaaabb"),
+                column(
+                        "WITH RECURSIVE p" + series + "p WHERE n < ?), q" + series
+                                + "q WHERE n < ?) SELECT p.s || q.s FROM p JOIN q USING (n) ORDER BY n",
+                        1,
+                        "a",
+                        1,
+                        3,
+                        1,
+                        "b",
+                        2,
+                        3));
+        assertEquals(
+                List.of("b!"),
+                column("WITH d AS (DELETE FROM t WHERE id = ? RETURNING s) SELECT s || ? FROM d", 2, "!"));
+    }
+
+    @Test
+    void followsViewThatGainsOrLosesLockingClause() throws SQLException {
+        Sql.run(connection, "CREATE VIEW v AS SELECT id FROM t");
+        try (PreparedStatement query = connection.prepareStatement("SELECT count(*) FROM v")) {
+            for (String clause : List.of("FOR UPDATE", "", "FOR SHARE")) {
+                Sql.run(connection, "CREATE OR REPLACE VIEW v AS SELECT id FROM t " + clause);
+                assertEquals(List.of(3L), Sql.column(query.executeQuery(), 1));
+            }
+        } finally {
+            Sql.run(connection, "DROP VIEW v");
+        }
+    }
+
+    @Test
+    void plansLongLists() throws SQLException {
+        assertEquals(
+                List.of(3L),
+                column(
+                        "SELECT count(*) FROM t WHERE id IN (" + repeat(10_000, ", ", i -> "?") + ")",
+                        IntStream.range(0, 10_000).boxed().toArray()));
+        assertEquals(
+                10_000,
+                column("VALUES " + repeat(10_000, ", ", i -> "(" + i + ")")).size());
     }
 
     @Test

@@ -67,11 +67,11 @@ final class UnsupportedFeatures {
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
             new Feature("@ \\? \\S+", "jsonpath"),
             new Feature("ARRAY \\[ \\[", "a multidimensional array"),
-            new Feature("\\) \\. \\*", "expanding a row with .*"),
-            new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"),
+            new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
             new Feature(
-                    "AS ((NOT )?MATERIALIZED )?\\( (INSERT|UPDATE|DELETE|MERGE)", "a data-modifying statement in WITH"),
-            new Feature("INTO (\\S+ ){1,5}FROM", "SELECT INTO"));
+                    "(ONLY|WRITE|SERIALIZABLE|TRANSACTION) (, )?(NOT )?DEFERRABLE", "DEFERRABLE as a transaction mode"),
+            new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"),
+            new Feature("INTO (\\S+ ){1,5}FROM|SELECT (\\S+ )+INTO", "SELECT INTO"));
 
     /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */
     private record Feature(Pattern pattern, String name) {

@@ -180,7 +180,7 @@ public final class MetadataRows {
                 }
             }
         }
-        return toRows(MetadataColumns.INDEX_INFO, rows, "NON_UNIQUE", "TYPE DESC", "INDEX_NAME");
+        return toRows(MetadataColumns.INDEX_INFO, rows, "NON_UNIQUE", "TYPE", "INDEX_NAME");
     }
 
     public static Rows bestRowIdentifier(
@@ -382,17 +382,15 @@ public final class MetadataRows {
         return values;
     }
 
-    /** Creates a result that is stably sorted by the text of the {@code orderBy} columns, which may end in DESC. */
+    /** Creates a result that is stably sorted by the text of the {@code orderBy} columns. */
     private static Rows toRows(String columnList, List<@Nullable Object[]> rows, String... orderBy) {
         List<ResultColumn> columns = Arrays.stream(columnList.split(", ", -1))
                 .map(column -> ResultColumn.of(column.substring(2), type(column.charAt(0))))
                 .toList();
         List<String> labels = columns.stream().map(ResultColumn::label).toList();
         for (int i = orderBy.length - 1; i >= 0; i--) {
-            int column = labels.indexOf(orderBy[i].replace(" DESC", ""));
-            Comparator<@Nullable Object[]> ascending =
-                    Comparator.comparing((@Nullable Object[] row) -> String.valueOf(row[column]));
-            rows.sort(orderBy[i].endsWith(" DESC") ? ascending.reversed() : ascending);
+            int column = labels.indexOf(orderBy[i]);
+            rows.sort(Comparator.comparing((@Nullable Object[] row) -> String.valueOf(row[column])));
         }
         return new ListRows(columns, rows);
     }

@@ -50,7 +50,7 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
         }
         for (int i = 1; i < context.getChildCount(); i++) {
             result = context.getChild(i) instanceof FieldSelectionContext field
-                    ? new FieldSelection(result, builders.names.identifier(field.identifier()), result.position())
+                    ? new FieldSelection(result, builders.names.optional(field.identifier()), result.position())
                     : subscript(result, (SubscriptContext) context.getChild(i), context);
         }
         return result;

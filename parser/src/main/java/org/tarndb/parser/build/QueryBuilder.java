@@ -3,6 +3,7 @@ package org.tarndb.parser.build;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
@@ -28,8 +30,10 @@ import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
+import org.tarndb.parser.grammar.TarnParser.DataStatementContext;
 import org.tarndb.parser.grammar.TarnParser.DistinctOnContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.FetchContext;
@@ -105,8 +109,17 @@ final class QueryBuilder {
                 builders.names.identifier(context.identifier()),
                 builders.names.list(context.identifierList()),
                 context.MATERIALIZED() == null ? null : context.NOT() == null,
-                subquery(context.subquery()),
+                context.subquery() == null ? modifyingQuery(context) : subquery(context.subquery()),
                 builders.source.position(context));
+    }
+
+    private Query modifyingQuery(CommonTableContext context) {
+        if (!(context.getParent().getParent() instanceof DataStatementContext)) {
+            throw builders.source.unsupported(context, "a data-modifying statement in a nested WITH clause");
+        }
+        DmlStatement statement =
+                (DmlStatement) context.getChild(context.getChildCount() - 2).accept(builders.statements);
+        return new ModifyingQuery(statement, statement.position());
     }
 
     private Query body(QueryBodyContext context, boolean defaultAllowed) {
@@ -323,9 +336,13 @@ final class QueryBuilder {
         if (context == null) {
             return new GroupingElement.GroupingSet(List.of(), position);
         }
-        Expression expression = builders.expressions.expression(context);
+        return new GroupingElement.GroupingSet(
+                flatten(builders.expressions.expression(context)).toList(), position);
+    }
+
+    private static Stream<Expression> flatten(Expression expression) {
         return expression instanceof RowConstructor row
-                ? new GroupingElement.GroupingSet(row.values(), position)
-                : new GroupingElement.GroupingSet(List.of(expression), position);
+                ? row.values().stream().flatMap(QueryBuilder::flatten)
+                : Stream.of(expression);
     }
 }

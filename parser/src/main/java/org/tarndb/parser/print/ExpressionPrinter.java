@@ -295,7 +295,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitFieldSelection(FieldSelection node) {
-        return out.add("(").expression(node.operand()).add(").").name(node.field());
+        out.add("(").expression(node.operand()).add(").");
+        return node.field() == null ? out.add("*") : out.name(node.field());
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.NamedTable.AsOf;
 import org.tarndb.parser.ast.query.Query;
@@ -57,6 +58,11 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         }
         node.locks().forEach(this::lock);
         return out;
+    }
+
+    @Override
+    public SqlBuffer visitModifyingQuery(ModifyingQuery node) {
+        return out.statement(node.statement());
     }
 
     private void commonTable(CommonTable table) {

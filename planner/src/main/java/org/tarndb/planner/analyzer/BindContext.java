@@ -90,7 +90,7 @@ public final class BindContext {
         return sideEffects;
     }
 
-    /** Returns whether the statement has a locking clause at any level. */
+    /** Returns whether the statement has a locking clause at any level, or modifies rows in WITH. */
     public boolean locksRows() {
         return locksRows;
     }
@@ -100,7 +100,8 @@ public final class BindContext {
         return stateful;
     }
 
-    void recordLocking() {
+    /** Records a locking clause or a data-modifying statement in WITH. */
+    public void recordLocking() {
         sideEffects++;
         locksRows = true;
     }

@@ -48,7 +48,7 @@ final class ColumnLabels {
         if (node instanceof FunctionCall call) {
             return call.name().last().text();
         }
-        if (node instanceof FieldSelection selection) {
+        if (node instanceof FieldSelection selection && selection.field() != null) {
             return selection.field().text();
         }
         if (node instanceof WholeRow row) {

@@ -186,6 +186,12 @@ final class ComparisonBinder {
             SqlType common = Coercions.commonType("IN", Exprs.types(all));
             all.replaceAll(value -> context.coercer().resolveLike(value, common));
         }
+        if (all.get(0).type().kind() == TypeKind.REAL
+                && Coercions.commonType("IN", Exprs.types(all)).kind() == TypeKind.REAL) {
+            // Unlike the operands of "=", constants in a list are rounded to the common type.
+            all.replaceAll(value ->
+                    Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.REAL));
+        }
         return reuse(all.get(0), operand -> new InSet(operand, all.subList(1, all.size())));
     }
 

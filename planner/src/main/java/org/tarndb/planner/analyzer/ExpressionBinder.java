@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -24,6 +25,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The binder that turns syntax-tree expressions into typed expressions, for every kind of statement. It resolves names
@@ -104,7 +106,11 @@ public final class ExpressionBinder {
     public List<OutputColumn> bindSelectList(List<SelectItem> items, List<@Nullable ColumnDef> targets) {
         List<OutputColumn> columns = new ArrayList<>();
         for (SelectItem item : items) {
-            if (item instanceof SelectItem.SelectExpression selected) {
+            if (item instanceof SelectItem.SelectExpression selected
+                    && selected.expression() instanceof FieldSelection all
+                    && all.field() == null) {
+                columns.addAll(fields(all));
+            } else if (item instanceof SelectItem.SelectExpression selected) {
                 OutputColumn column = bindItem(
                         selected.expression(), columns.size() < targets.size() ? targets.get(columns.size()) : null);
                 columns.add(
@@ -119,6 +125,15 @@ public final class ExpressionBinder {
             BindContext.checkLimit(columns.size(), BindContext.MAX_COLUMNS, "columns in a select list");
         }
         return columns;
+    }
+
+    /** Returns all fields of the operand of a field selection. */
+    List<OutputColumn> fields(FieldSelection node) {
+        Expr row = bind(node.operand());
+        if (row.type().kind() != TypeKind.ROW) {
+            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
+        }
+        return OutputColumn.fieldsOf(row);
     }
 
     private OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {

@@ -206,6 +206,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
         }
         List<Expr> bound = binder.bindOperands(arguments);
+        SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
+        if (target != null && Casts.exists(bound.get(0).type(), target)) {
+            return coercer.coerce(bound.get(0), target);
+        }
         Expr call = context.call(context.resolve(function, bound, names), bound);
         return function.equals("nullif") ? narrowNullIf(call, bound.get(0).type()) : call;
     }
@@ -218,6 +222,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         return comparable && first.kind() != common && first.kind() != TypeKind.UNKNOWN
                 ? new CastExpr(call, first)
                 : call;
+    }
+
+    /** Returns the type of a cast that is written as a call, such as {@code date(x)}, or null for any other name. */
+    private static @Nullable SqlType castTarget(String function) {
+        SqlType type = BuiltinTypes.names().contains(function) ? BuiltinTypes.find(function, List.of()) : null;
+        return type != null && type.shortName().equals(function) ? type : null;
     }
 
     private Expr coalesce(FunctionCall node) {
@@ -414,18 +424,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitFieldSelection(FieldSelection node) {
-        Expr row = binder.bind(node.operand());
-        if (row.type().kind() != TypeKind.ROW) {
-            throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
+        if (node.field() == null) {
+            throw StatementErrors.unsupported("expanding a row outside a select list", node);
         }
-        int index = row.type().fields().stream()
-                .map(SqlType.Field::name)
-                .toList()
-                .indexOf(node.field().text());
-        if (index < 0) {
+        OutputColumn field = RowScope.find(binder.fields(node), node.field());
+        if (field == null) {
             throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
         }
-        return RowField.all(row).get(index);
+        return field.expr();
     }
 
     @Override

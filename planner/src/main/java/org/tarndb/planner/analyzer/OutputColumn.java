@@ -5,6 +5,7 @@ import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.RowField;
 
 /** A named value: an item of a select list, or a column that a FROM clause makes visible. */
 public record OutputColumn(Expr expr, ResultColumn column) {
@@ -21,6 +22,15 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                     new ColumnRef(offset + references.size(), column.type(), column.nullable()), column));
         }
         return references;
+    }
+
+    /** Returns a column for each field of a row value. */
+    public static List<OutputColumn> fieldsOf(Expr row) {
+        List<OutputColumn> fields = new ArrayList<>();
+        for (Expr field : RowField.all(row)) {
+            fields.add(of(row.type().fields().get(fields.size()).name(), field));
+        }
+        return fields;
     }
 
     public static List<Expr> exprs(List<OutputColumn> columns) {

@@ -230,6 +230,9 @@ public final class RowScope implements Scope {
     }
 
     static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
+        if (name.last().text().matches("ctid|tableoid|[xc]m(in|ax)")) {
+            return StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
+        }
         return errorAt(name, ErrorCode.UNDEFINED_COLUMN, "column \"" + name + "\" does not exist")
                 .withHint(SpellingHints.suggest(
                         name.last().text(),

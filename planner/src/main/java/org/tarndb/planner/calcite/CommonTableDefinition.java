@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
@@ -91,7 +92,10 @@ final class CommonTableDefinition {
     }
 
     boolean isInlined() {
-        return correlated || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
+        // A data-modifying statement has a subplan of its own.
+        return correlated
+                || node.query() instanceof ModifyingQuery
+                || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
     }
 
     /** Returns the rows for a reference in FROM. */
@@ -99,6 +103,12 @@ final class CommonTableDefinition {
         analyze();
         if (result == null) {
             return readWorkTable(reference, reader);
+        }
+        if (node.query() instanceof ModifyingQuery && result.columns().isEmpty()) {
+            throw errorAt(
+                    reference,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "WITH query \"" + node.name() + "\" does not have a RETURNING clause");
         }
         reads++;
         materialized |= recursive && reader.outer() != environment.outer();

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalIntersect;
 import org.apache.calcite.rel.logical.LogicalMinus;
@@ -15,6 +16,7 @@ import org.apache.calcite.rel.logical.LogicalUnion;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryVisitor;
@@ -81,7 +83,33 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     }
 
     @Override
+    public AnalyzedQuery visitModifyingQuery(ModifyingQuery node) {
+        return environment.compilation().modify(node.statement(), environment);
+    }
+
+    /** Combines the clauses inside and outside parentheses. Returns null if there are none inside or one is repeated. */
+    private static @Nullable QueryExpression mergeClauses(QueryExpression outer) {
+        if (!(outer.body() instanceof QueryExpression inner)
+                || (outer.with() != null && inner.with() != null)
+                || (outer.limit() != null && inner.limit() != null)
+                || (!outer.orderBy().isEmpty() && !inner.orderBy().isEmpty())) {
+            return null;
+        }
+        return new QueryExpression(
+                outer.with() == null ? inner.with() : outer.with(),
+                inner.body(),
+                outer.orderBy().isEmpty() ? inner.orderBy() : outer.orderBy(),
+                outer.limit() == null ? inner.limit() : outer.limit(),
+                Stream.concat(inner.locks().stream(), outer.locks().stream()).toList(),
+                outer.position());
+    }
+
+    @Override
     public AnalyzedQuery visitQueryExpression(QueryExpression node) {
+        QueryExpression merged = mergeClauses(node);
+        if (merged != null) {
+            return analyze(merged);
+        }
         Environment inner = node.with() == null ? environment : CommonTableDefinition.declare(node.with(), environment);
         if (node.body() instanceof Select select) {
             return select(select, node, inner);

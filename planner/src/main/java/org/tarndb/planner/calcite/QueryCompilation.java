@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -29,11 +30,14 @@ import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.calcite.schema.AsOfVersion;
 import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PointInTime;
+import org.tarndb.planner.exec.modify.ModifyScan;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
@@ -143,6 +147,22 @@ public final class QueryCompilation implements QueryPlanner {
                 cluster,
                 RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null),
                 List.of());
+    }
+
+    /** Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the changes. */
+    AnalyzedQuery modify(DmlStatement statement, Environment inner) {
+        Environment outer = environment;
+        environment = inner;
+        TableModify plan = DmlPlanner.plan(statement, this);
+        environment = outer;
+        context.recordLocking();
+        // The subplans belong to the whole statement.
+        Plan source = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
+        SubPlan subPlan = SubPlan.eager(
+                statement.table().last().text(),
+                new ModifyScan(plan, source != null ? source : new ValuesScan(List.of(List.of()), List.of())));
+        subPlans.add(subPlan);
+        return AnalyzedQuery.of(OperatorRel.leaf(cluster, new CteScan(subPlan), List.of()), plan.columns());
     }
 
     RelNode values(List<List<Expr>> rows) {

@@ -53,7 +53,7 @@ final class ResultClauses {
         this.distinctOn = select.distinctOn().stream()
                 .map(node -> outputs.sortKey(node, "DISTINCT ON"))
                 .distinct()
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         distinctOn.forEach(key -> addOrder(new OrderKey(key, false, false)));
         if (!distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
             throw errorAt(
@@ -83,6 +83,24 @@ final class ResultClauses {
     List<Expr> expressions() {
         return Stream.concat(OutputColumn.exprs(outputs.columns()).stream(), OrderKey.exprs(order).stream())
                 .toList();
+    }
+
+    /** Expands set-returning calls. If ORDER BY does not need them, PostgreSQL does so after DISTINCT ON. */
+    void expandSets(SelectPipeline pipeline) {
+        if (!distinctOn.isEmpty()
+                && !clauses.orderBy().isEmpty()
+                && !pipeline.pendingSets(expressions()).isEmpty()
+                && pipeline.pendingSets(OrderKey.exprs(order)).isEmpty()) {
+            pipeline.sort(order, this::firstOfEachGroup);
+            distinctOn.clear();
+        }
+        pipeline.expandSets(expressions());
+    }
+
+    private RelNode firstOfEachGroup(RelNode sorted, List<SortKey> keys) {
+        List<Integer> columns =
+                keys.subList(0, distinctOn.size()).stream().map(SortKey::column).toList();
+        return OperatorRel.streaming(sorted, plan -> new DistinctOn(plan, columns));
     }
 
     AnalyzedQuery apply(SelectPipeline pipeline) {
@@ -121,10 +139,7 @@ final class ResultClauses {
     private RelNode sortAndLimit(RelNode input, List<SortKey> keys, List<LockRows.Target> locks) {
         RelNode rel = input;
         if (!distinctOn.isEmpty()) {
-            List<Integer> columns = keys.subList(0, distinctOn.size()).stream()
-                    .map(SortKey::column)
-                    .toList();
-            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new DistinctOn(plan, columns));
+            rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
         } else if (!locks.isEmpty()) {
             rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
         }

@@ -67,7 +67,7 @@ final class SelectAnalyzer {
         }
         pipeline.computeWindows();
         pipeline.filter(qualify);
-        pipeline.expandSets(result.expressions());
+        result.expandSets(pipeline);
         return result.apply(pipeline);
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.ToIntFunction;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -166,7 +167,16 @@ final class SelectPipeline {
         }
     }
 
-    private Set<BoundCall> pendingSets(List<Expr> exprs) {
+    /** Sorts the rows and passes them through an operator that keeps their columns. */
+    void sort(List<OrderKey> order, BiFunction<RelNode, List<SortKey>, RelNode> operator) {
+        Projection input = new Projection();
+        input.addAll(Rels.columns(rel));
+        List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(resolve(key)));
+        rel = operator.apply(Rels.sort(Rels.project(rel, input.expressions()), keys, null, null), keys);
+    }
+
+    /** Returns the set-returning calls in some expressions that have not been expanded. */
+    Set<BoundCall> pendingSets(List<Expr> exprs) {
         Set<BoundCall> pending = new LinkedHashSet<>();
         for (Expr expr : exprs) {
             if (!computed.containsKey(expr)) {

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
@@ -33,6 +34,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -164,6 +166,24 @@ final class Subqueries {
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
 
+    /** Returns whether an aggregation divides or parses its input. As a join, it could fail for a group that no outer row uses. */
+    private static boolean hasFallibleInput(RelNode rel, boolean aggregated) {
+        return (aggregated
+                        && Rels.expressions(rel).stream()
+                                .anyMatch(expr -> Exprs.contains(expr, Subqueries::isFallible)))
+                || rel.getInputs().stream()
+                        .anyMatch(input -> hasFallibleInput(input, aggregated || rel instanceof Aggregate));
+    }
+
+    private static boolean isFallible(Expr expr) {
+        if (expr instanceof Call call && (call.function() == Intrinsic.DIVIDE || call.function() == Intrinsic.MODULO)) {
+            return Exprs.usesColumns(call.arguments().get(1));
+        }
+        return expr instanceof CastExpr cast
+                && Exprs.usesColumns(cast)
+                && !Coercions.isAllowed(cast.operand().type(), cast.type(), Coercions.Context.ASSIGNMENT);
+    }
+
     private static boolean isJoinable(Subquery subquery) {
         return Exprs.usesColumns(subquery) && !Exprs.isVolatile(subquery);
     }
@@ -192,7 +212,10 @@ final class Subqueries {
         Expr replace(Expr expr) {
             if (expr instanceof Subquery subquery && isJoinable(subquery)) {
                 Definition definition = definition(subquery);
-                if (definition.runner.kind() == Kind.SCALAR && Rels.hasOneRow(definition.rel) && joins++ < MAX_JOINS) {
+                if (definition.runner.kind() == Kind.SCALAR
+                        && Rels.hasOneRow(definition.rel)
+                        && !hasFallibleInput(definition.rel, false)
+                        && joins++ < MAX_JOINS) {
                     rel = Rels.correlate(
                             rel,
                             definition.rel,

@@ -3,6 +3,7 @@ package org.tarndb.planner.calcite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
 import org.tarndb.parser.ast.Identifier;
@@ -20,14 +21,13 @@ import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.FunctionScan;
 import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
 /** The analyzer for a function call in FROM: {@code snapshot(...)}, a set-returning function or a scalar function. */
@@ -108,7 +108,17 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (node.withOrdinality()) {
             columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
         }
-        return AnalyzedQuery.of(scan(environment.compilation().cluster(), calls, node.withOrdinality()), columns);
+        return new AnalyzedQuery(
+                scan(environment.compilation().cluster(), calls, node.withOrdinality()),
+                OutputColumn.references(columns, 0).stream()
+                        .flatMap(TableFunctionAnalyzer::expandRow)
+                        .toList());
+    }
+
+    private static Stream<OutputColumn> expandRow(OutputColumn column) {
+        return column.expr().type().kind() == TypeKind.ROW
+                ? OutputColumn.fieldsOf(column.expr()).stream()
+                : Stream.of(column);
     }
 
     /** Analyzes a call with a column definition list. */
@@ -119,7 +129,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             throw invalidDefinitions("cannot be used with WITH ORDINALITY");
         }
         if (bound.overload().definition().kind() != FunctionDefinition.Kind.SET_RETURNING
-                || !bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
+                || bound.overload().columns().get(0).type().kind() != TypeKind.ROW) {
             throw invalidDefinitions("is only allowed for functions returning \"record\"");
         }
         List<SqlType.Field> fields = new ArrayList<>();
@@ -128,12 +138,20 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                     name.text(), environment.context().type(node.columnTypes().get(fields.size()))));
         }
         SqlType row = SqlType.row(fields);
-        List<OutputColumn> columns = new ArrayList<>();
-        for (Expr field : RowField.all(new ColumnRef(0, row, true))) {
-            columns.add(OutputColumn.of(fields.get(columns.size()).name(), field));
+        if (!bound.type().equals(ResolvedCall.UNDEFINED_RECORD)
+                && !fieldTypes(bound.type()).equals(fieldTypes(row))) {
+            throw StatementErrors.errorAt(
+                    node,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "function return row and query-specified return row do not match");
         }
+        List<OutputColumn> columns = OutputColumn.fieldsOf(new ColumnRef(0, row, true));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
         return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false), columns);
+    }
+
+    private static List<SqlType> fieldTypes(SqlType row) {
+        return row.fields().stream().map(field -> field.type().unconstrained()).toList();
     }
 
     private TarnException invalidDefinitions(String problem) {

@@ -15,7 +15,7 @@ import org.tarndb.storage.type.TypeKind;
 public record CastExpr(Expr operand, SqlType type) implements Expr {
     @Override
     public boolean nullable() {
-        // A JSON null becomes SQL NULL when it is cast to a number or a boolean.
+        // A JSON null becomes an SQL NULL.
         return operand.nullable() || operand.type().kind() == TypeKind.JSONB;
     }
 

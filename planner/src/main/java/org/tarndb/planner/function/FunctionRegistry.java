@@ -68,8 +68,11 @@ public final class FunctionRegistry {
             chosen = resolver.choose(APPLICATION.find(name));
         }
         if (chosen == null) {
+            if (!overloads(name).isEmpty()) {
+                throw resolver.undefined();
+            }
             UnsupportedFunctions.reject(name);
-            throw overloads(name).isEmpty() ? resolver.undefined().withHint(spellingHint(name)) : resolver.undefined();
+            throw resolver.undefined().withHint(spellingHint(name));
         }
         return resolver.bind(chosen);
     }

@@ -8,14 +8,27 @@ import org.tarndb.storage.error.TarnException;
 final class UnsupportedFunctions {
     /** A name pattern for each feature. */
     private static final Map<String, String> FEATURES = Map.of(
-            "jsonpath", "jsonb_path_\\w+|@\\?",
-            "text search", "\\w+_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
-            "text search or jsonpath matching", "@@",
-            "SQL/JSON", "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
-            "composite types", "jsonb?_populate_record\\w*",
-            "range types", "(int4|int8|num|ts|tstz|date)(multi)?range",
-            "geometric types", "point|line|lseg|box|polygon|circle",
-            "XML", "xml\\w+|xpath\\w*");
+            "jsonpath",
+            "jsonb_path_\\w+|@\\?",
+            "text search",
+            "\\w+_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
+            "text search or jsonpath matching",
+            "@@",
+            "SQL/JSON",
+            "json_(array|arrayagg|exists|query|scalar|serialize|value)|jsonb?_object_agg_unique\\w*",
+            "composite types",
+            "jsonb?_populate_record\\w*",
+            "range types",
+            "(int4|int8|num|ts|tstz|date)(multi)?range",
+            "geometric types",
+            "point|line|lseg|box|polygon|circle",
+            "advisory locks",
+            "pg_(try_)?advisory_\\w+",
+            "this PostgreSQL function",
+            "pg_(?!.*advisory)\\w+|txid_\\w+|has_\\w+_privilege|format_type|to_reg\\w+|hashtext\\w*|parse_ident"
+                    + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
+            "XML",
+            "xml\\w+|xpath\\w*");
 
     private UnsupportedFunctions() {}
 

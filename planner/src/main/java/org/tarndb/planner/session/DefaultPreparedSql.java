@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
@@ -55,19 +56,21 @@ final class DefaultPreparedSql implements PreparedSql {
         return dml ? StatementKind.DML : StatementKind.COMMAND;
     }
 
-    /**
-     * Returns this statement planned for explicit parameter types. If the types are invalid, returns this statement,
-     * which casts the values.
-     */
-    DefaultPreparedSql forTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
+    /** Returns the variant for the types of some values. If they are invalid, this statement converts the values instead. */
+    DefaultPreparedSql forValues(Parameters values, Cancellation cancellation) {
+        List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
         if (retyped == null || !retypedFor.equals(types)) {
             try {
                 retyped = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
             } catch (TarnException e) {
-                if (!isTyped() || !ParameterTyping.isTypeError(e)) {
+                if (!ParameterTyping.isTypeError(e)) {
                     throw e;
                 }
-                retyped = this;
+                retyped = isTyped()
+                        ? this
+                        : session.prepare(
+                                session.engine().withParameterTypes(parsed, ParameterTyping.declaredTypes(values)),
+                                cancellation);
             }
             retypedFor = types;
         }

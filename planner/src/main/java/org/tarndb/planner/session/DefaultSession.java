@@ -205,10 +205,10 @@ public final class DefaultSession implements Session {
     }
 
     private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
-        DefaultPreparedSql prepared = statement.isTyped()
-                        && ParameterTyping.fits(statement.parameterTypes(), parameters)
-                ? statement
-                : statement.forTypes(ParameterTyping.typesOf(statement.parameterTypes(), parameters), cancellation);
+        DefaultPreparedSql prepared =
+                statement.isTyped() && ParameterTyping.fits(statement.parameterTypes(), parameters)
+                        ? statement
+                        : statement.forValues(parameters, cancellation);
         StatementContext context = context(parameters, cancellation);
         context.setCopyStreams(copyInput, copyOutput);
         Result result = null;
@@ -254,7 +254,9 @@ public final class DefaultSession implements Session {
 
     private Result query(DefaultPreparedSql prepared, StatementContext context) {
         ReadView view = transaction.viewForQuery(context.cancellation());
-        QueryPlan plan = (QueryPlan) currentPlan(prepared, view, context);
+        if (!(currentPlan(prepared, view, context) instanceof QueryPlan plan)) {
+            return lock(prepared, context); // A view has been replaced with one that locks rows.
+        }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         return Result.ofRows(plan.open(view, context));
     }
@@ -265,8 +267,10 @@ public final class DefaultSession implements Session {
      */
     private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
-            LockingPlan plan = (LockingPlan) currentPlan(prepared, scope.view(), context);
-            return plan.open(scope, context);
+            StatementPlan plan = currentPlan(prepared, scope.view(), context);
+            return plan instanceof LockingPlan locking
+                    ? locking.open(scope, context)
+                    : ((QueryPlan) plan).open(scope.view(), context);
         });
         if (!transaction.commitsEachStatement()) {
             transaction.viewForQuery(context.cancellation());

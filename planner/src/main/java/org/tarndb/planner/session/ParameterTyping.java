@@ -15,7 +15,7 @@ import org.tarndb.storage.type.TypeKind;
  * Rules for when a statement must be replanned for the actual types of its parameters.
  *
  * <p>A plan converts each parameter to an inferred type, which must not change the result. For example, 5.5 must not be
- * rounded before it is compared with an INTEGER column. Strings and NULLs fit any type, like untyped literals.
+ * rounded before it is compared with an INTEGER column. Strings and untyped NULLs fit any type, like untyped literals.
  */
 final class ParameterTyping {
     private static final Set<ErrorCode> TYPE_ERRORS = EnumSet.of(
@@ -50,11 +50,19 @@ final class ParameterTyping {
         return types;
     }
 
+    /** Returns the types of all values, including strings, for calls such as {@code to_jsonb(?)} that imply no type. */
+    static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
+        List<@Nullable SqlType> types = new ArrayList<>();
+        for (int i = 0; i < parameters.count(); i++) {
+            SqlType type = parameters.type(i);
+            types.add(type == null ? null : type.unconstrained());
+        }
+        return types;
+    }
+
     private static @Nullable SqlType mismatchedType(SqlType expected, Parameters parameters, int index) {
         SqlType actual = parameters.type(index);
-        return actual == null || parameters.value(index) == null || fits(actual, expected)
-                ? null
-                : actual.unconstrained();
+        return actual == null || fits(actual, expected) ? null : actual.unconstrained();
     }
 
     private static boolean fits(SqlType actual, SqlType expected) {

@@ -119,6 +119,7 @@ final class SessionSettings {
         defineStored("extra_float_digits", "1", "[123]");
         defineStored("idle_in_transaction_session_timeout", "0", "0");
         defineStored("intervalstyle", "postgres", "postgres");
+        defineStored("jit", "off", BOOLEAN);
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
         defineStored("row_security", "on", BOOLEAN);
         defineStored("session_replication_role", "origin", "origin");

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
-/** {@code (operand).field}. */
-public record FieldSelection(Expression operand, Identifier field, Position position) implements Expression {
+/** {@code (operand).field}, or {@code (operand).*} if the field is null. */
+public record FieldSelection(Expression operand, @Nullable Identifier field, Position position) implements Expression {
     @Override
     public <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor) {
         return visitor.visitFieldSelection(this);

@@ -7,6 +7,8 @@ public interface QueryVisitor<R extends @Nullable Object> {
 
     R visitQueryExpression(QueryExpression node);
 
+    R visitModifyingQuery(ModifyingQuery node);
+
     R visitSelect(Select node);
 
     R visitSetOperation(SetOperation node);

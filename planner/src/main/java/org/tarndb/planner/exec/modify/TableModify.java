@@ -73,25 +73,32 @@ public record TableModify(
             writer.process(new Object[0]);
             return writer.result();
         }
-        ExecutionContext execution = context.execution(scope);
-        TableWriter writer = new TableWriter(this, scope, execution);
-        try (Operator rows = operators.open(execution)) {
+        return write(operators, context.execution(scope));
+    }
+
+    Result write(Plan source, ExecutionContext execution) {
+        // Opening the source runs the statements in WITH, which must finish before a bulk insert starts.
+        try (Operator rows = source.open(execution)) {
+            TableWriter writer = new TableWriter(this, execution.scope(), execution);
             for (Batch batch; (batch = rows.next()) != null; ) {
                 for (int row = 0; row < batch.size(); row++) {
                     writer.process(batch.row(row));
                 }
             }
+            return writer.result();
         }
-        return writer.result();
+    }
+
+    String describe() {
+        String name = operation.name();
+        return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + " "
+                + target.table().name() + (onConflict == null ? "" : " ON CONFLICT DO " + onConflict.action.kind);
     }
 
     @Override
     public List<String> explain(Explainer explainer) {
-        String name = operation.name();
-        String headline = name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT) + " "
-                + target.table().name() + (onConflict == null ? "" : " ON CONFLICT DO " + onConflict.action.kind);
         return operators == null
-                ? List.of(headline, "  Values (" + actions.size() + " rows)")
-                : explainer.format(headline, operators);
+                ? List.of(describe(), "  Values (" + actions.size() + " rows)")
+                : explainer.format(describe(), operators);
     }
 }

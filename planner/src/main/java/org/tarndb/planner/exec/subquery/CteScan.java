@@ -35,8 +35,7 @@ public record CteScan(SubPlan query) implements Plan {
             @Override
             public @Nullable Batch next() {
                 context.cancellation().throwIfCancelled();
-                Batch batch = context.shared(query, Spool.class, () -> new Spool(query, context))
-                        .read(nextRow);
+                Batch batch = spool(query, context).read(nextRow);
                 nextRow += batch == null ? 0 : batch.size();
                 return batch;
             }
@@ -46,8 +45,13 @@ public record CteScan(SubPlan query) implements Plan {
         };
     }
 
+    /** Returns the rows of a query, opening it on first use. */
+    static Spool spool(SubPlan query, ExecutionContext context) {
+        return context.shared(query, Spool.class, () -> new Spool(query, context));
+    }
+
     /** The rows that the query has produced so far. */
-    private static final class Spool {
+    static final class Spool {
         private final Operator source;
         private final RowBuffer rows;
         private boolean exhausted;

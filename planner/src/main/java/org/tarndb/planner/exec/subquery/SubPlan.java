@@ -15,9 +15,22 @@ import org.tarndb.storage.type.SqlType;
 public final class SubPlan implements Plan {
     private final String name;
     private @Nullable Plan input;
+    private boolean eager;
 
     public SubPlan(String name) {
         this.name = name;
+    }
+
+    /** Creates a subplan that is opened before the main plan, even if nothing reads it. */
+    public static SubPlan eager(String name, Plan input) {
+        SubPlan plan = new SubPlan(name);
+        plan.input = input;
+        plan.eager = true;
+        return plan;
+    }
+
+    boolean isEager() {
+        return eager;
     }
 
     public String name() {
