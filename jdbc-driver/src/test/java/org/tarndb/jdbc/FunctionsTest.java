@@ -46,6 +46,7 @@ class FunctionsTest {
                 "repeat('a', 5000000) LIKE '%' || repeat('a', 1000000) || 'b'",
                 "strpos(repeat('a', 5000000), repeat('a', 1000000) || 'b')",
                 "replace(repeat('a', 5000000), repeat('a', 1000000) || 'b', '')",
+                "string_to_array(repeat('a', 5000000), repeat('a', 1000000) || 'b')",
                 "pg_sleep(1000)"
             })
     void timeoutStopsExpensiveCall(String expression) throws SQLException {

@@ -106,12 +106,13 @@ public final class RowWriter {
         return uniqueChecks;
     }
 
-    /** Declares that the rest of the statement only calls {@link #insert}, for one table, so that writes can be batched. */
+    /** Declares that the statement, until {@link #endBulkInsert}, only calls {@link #insert}, for one table, so that writes can be batched. */
     public void beginBulkInsert(TableDef table) {
         bulk = transaction.changes().writeSet().edit(table.id());
     }
 
-    private void endBulkInsert() {
+    /** Ends a bulk insert, if there is one, so that other operations can follow. */
+    public void endBulkInsert() {
         WriteSet.Editor rows = bulk;
         bulk = null;
         if (rows != null && rows.addedBytes() > 0) {

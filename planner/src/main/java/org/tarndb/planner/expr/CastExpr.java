@@ -15,7 +15,7 @@ import org.tarndb.storage.type.TypeKind;
 public record CastExpr(Expr operand, SqlType type) implements Expr {
     @Override
     public boolean nullable() {
-        // A JSON null becomes an SQL NULL.
+        // A JSON null becomes SQL NULL when it is cast to a number or a boolean.
         return operand.nullable() || operand.type().kind() == TypeKind.JSONB;
     }
 
@@ -57,6 +57,9 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
             }
             ZoneId zone = usesZone ? context.session().zone() : ZoneOffset.UTC;
             for (int row = 0; row < input.size(); row++) {
+                if (row > 0) {
+                    context.cancellation().throwIfCancelled(); // One long NUMERIC can take many milliseconds.
+                }
                 int i = input.position(row);
                 result.set(i, Casts.cast(values.get(i), from, to, zone));
             }

@@ -311,7 +311,7 @@ final class ArrayFunctions implements FunctionLibrary {
             checkLength(fields.size());
             int found = a.isNull(1)
                     ? text.offsetByCodePoints(start, 1)
-                    : delimiter.isEmpty() ? -1 : text.indexOf(delimiter, start);
+                    : delimiter.isEmpty() ? -1 : TextFunctions.indexOf(text, delimiter, start, a);
             end = found < 0 ? text.length() : found;
             String field = text.substring(start, end);
             fields.add(a.count() > 2 && field.equals(a.get(2)) ? null : field);

@@ -54,14 +54,12 @@ class PlanCacheTest {
             first.run("CREATE TABLE t (id INT PRIMARY KEY)");
             String sql = "SELECT id FROM t WHERE id < ?";
             for (Object value : new Object[] {5.5, 5_000_000_000L, new BigDecimal("5.5")}) {
-                List<@Nullable SqlType> types =
-                        ParameterTyping.typesOf(List.of(SqlType.BIGINT), Client.parameters(value));
-                DefaultPreparedSql a =
-                        ((DefaultPreparedSql) first.session().prepare(sql)).forTypes(types, Cancellation.never());
-                DefaultPreparedSql b =
-                        ((DefaultPreparedSql) first.session().prepare(sql)).forTypes(types, Cancellation.never());
-                DefaultPreparedSql c =
-                        ((DefaultPreparedSql) second.session().prepare(sql)).forTypes(types, Cancellation.never());
+                DefaultPreparedSql a = ((DefaultPreparedSql) first.session().prepare(sql))
+                        .forValues(Client.parameters(value), Cancellation.never());
+                DefaultPreparedSql b = ((DefaultPreparedSql) first.session().prepare(sql))
+                        .forValues(Client.parameters(value), Cancellation.never());
+                DefaultPreparedSql c = ((DefaultPreparedSql) second.session().prepare(sql))
+                        .forValues(Client.parameters(value), Cancellation.never());
                 assertSame(a.planned(), b.planned());
                 assertSame(a.planned(), c.planned());
             }

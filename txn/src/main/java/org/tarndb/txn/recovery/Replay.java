@@ -94,6 +94,12 @@ final class Replay {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);
             }
+            if (e instanceof TarnException error
+                    && (error.code() == ErrorCode.UNDEFINED_FUNCTION
+                            || error.code() == ErrorCode.EXTERNAL_ROUTINE_FAILED)) {
+                throw new TarnException(error.code(), "could not recover an index: " + error.primaryMessage(), error)
+                        .withHint("Open the database with the application's SQL functions on the class path.");
+            }
             if (e instanceof TarnException failure && SORT_FAILURES.contains(failure.code())) {
                 throw failure;
             }
