@@ -81,7 +81,7 @@ class IndexBuildTest {
     private void assertConsistent() throws SQLException {
         assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
         assertEquals(
-                List.of("PUBLIC"),
+                List.of("ACTIVE"),
                 column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'i'"));
     }
 

@@ -104,7 +104,7 @@ class SpillingBuildTest {
         assertTrue(column(connection, "CHECK TABLE t").stream().allMatch("OK"::equals));
         assertEquals(List.of((long) rows), column(connection, "SELECT count(*) FROM t WHERE v >= ''"));
         assertEquals(
-                List.of("PUBLIC"),
+                List.of("ACTIVE"),
                 column(connection, "SELECT state FROM information_schema.indexes WHERE index_name = 'i'"));
     }
 

@@ -119,7 +119,7 @@ final class UniqueChecks {
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
     private byte @Nullable [] findConflict(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
         byte[] holder = findInIndex(tip, added, own);
-        return holder != null || added.index.index().isPublic()
+        return holder != null || added.index.index().isActive()
                 ? holder
                 : transaction
                         .context()

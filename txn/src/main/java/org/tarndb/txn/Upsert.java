@@ -68,7 +68,7 @@ public final class Upsert {
     /** Returns whether every conflict can be found. An index that is being built finds only some. */
     private boolean hasActiveArbiter(TableDef definition) {
         return isArbiter(null)
-                || definition.entries().stream().anyMatch(index -> index.index().isPublic() && isArbiter(index));
+                || definition.entries().stream().anyMatch(index -> index.index().isActive() && isArbiter(index));
     }
 
     private boolean isArbiter(@Nullable IndexEntries index) {

@@ -311,12 +311,12 @@ final class BuildFixture implements AutoCloseable {
     static void checkIndexScans(ReadView view) {
         for (TableDef table : view.catalog().tables()) {
             for (IndexDef index : table.indexes()) {
-                if (index.isPublic() && index.shape().isComputed()) {
+                if (index.isActive() && index.shape().isComputed()) {
                     assertEquals(
                             computedOrder(view.table(table), index),
                             scan(view.table(table), index),
                             "scan of " + index.name());
-                } else if (index.isPublic()) {
+                } else if (index.isActive()) {
                     List<List<Object>> expected = scan(view.table(table), null);
                     expected.sort(Comparator.comparing(
                                     (List<Object> row) -> row.get(1).equals("NULL"))

@@ -301,7 +301,7 @@ class BuildMixedWorkloadTest {
             }
             for (IndexDef index : before.indexes()) {
                 IndexDef now = table.index(index.id());
-                boolean isDone = now != null && now.isPublic();
+                boolean isDone = now != null && now.isActive();
                 boolean hasFailed = now == null && index.unique() && hasDuplicate(found, before.name());
                 assertTrue(
                         isDone

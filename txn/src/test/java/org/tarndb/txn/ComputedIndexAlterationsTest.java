@@ -101,7 +101,7 @@ class ComputedIndexAlterationsTest {
         IndexDef index = index();
         assertNotNull(index);
         assertEquals(shape(column), index.shape());
-        assertTrue(index.isPublic());
+        assertTrue(index.isActive());
         assertEquals(Set.of("(2, 3)", "(6, 2)"), db.entries(INDEX.name()));
     }
 

@@ -206,7 +206,7 @@ class CrashTest {
         db.scheduler.runUntilIdle();
         db.checkInvariants();
         for (TableDef table : db.database.confirmedVersion().catalog().tables()) {
-            assertTrue(table.indexes().stream().allMatch(index -> index.isPublic()), "builds have ended");
+            assertTrue(table.indexes().stream().allMatch(index -> index.isActive()), "builds have ended");
         }
         db.load(100, 1_000);
         assertNull(perform(db, opened -> opened.database.checkpoint()));

@@ -131,7 +131,7 @@ final class ModelBuild {
     void check() {
         duplicateSeen |= ModelVersions.hasDuplicate(model.confirmed());
         IndexDef index = db.database.pipeline().tip().catalog().index(BuildFixture.INDEX);
-        publicSeen |= index != null && index.isPublic();
+        publicSeen |= index != null && index.isActive();
         Call<IndexBuild> starting = start;
         if (starting != null && starting.isDone()) {
             start = null;

@@ -129,7 +129,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
                 () -> String.valueOf(build().status().error()));
         DatabaseVersion version = db.database.confirmedVersion();
         if (expected == BuildPhase.DONE) {
-            assertEquals(ForeignKeyState.PUBLIC, state(version));
+            assertEquals(ForeignKeyState.ACTIVE, state(version));
         } else {
             assertNull(key(version), "the foreign key must be removed");
             TableDef child = version.catalog().table(ForeignKeyFixture.CHILD);

@@ -155,7 +155,7 @@ class OnlineForeignKeyModelTest {
             for (DatabaseVersion version : tables.db.database.pipeline().openVersions()) {
                 Set<Long> missing = missing(version);
                 ForeignKeyState state = build.state(version);
-                if (state == ForeignKeyState.PUBLIC) {
+                if (state == ForeignKeyState.ACTIVE) {
                     assertEquals(Set.of(), missing, () -> context + ": orphan exists although the key is public");
                 }
                 if (before != null && enforced(version)) {

@@ -66,7 +66,7 @@ class OnlineForeignKeyRecoveryTest {
         "VALIDATING, true, false",
         "VALIDATING, true, true",
         "VALIDATING, false, true",
-        "PUBLIC, true, false"
+        "ACTIVE, true, false"
     })
     void resumesBuildAfterRestart(ForeignKeyState reached, boolean crash, boolean orphan) {
         TestDatabase db = open(true);
@@ -84,7 +84,7 @@ class OnlineForeignKeyRecoveryTest {
                                 tables.foreignKey(),
                                 new TreeMap<>(),
                                 Cancellation.never()));
-        if (reached == ForeignKeyState.PUBLIC) {
+        if (reached == ForeignKeyState.ACTIVE) {
             for (int i = 0; i < 10 && state(db) != reached; i++) {
                 db.scheduler.runUntilIdle();
                 db.scheduler.background("tarn-build").proceed();
@@ -109,7 +109,7 @@ class OnlineForeignKeyRecoveryTest {
             assertNull(state(reopened), "the foreign key must be removed");
             assertFalse(after.table(ForeignKeyFixture.CHILD).indexes().stream().anyMatch(IndexDef::constraint));
         } else {
-            assertEquals(ForeignKeyState.PUBLIC, state(reopened));
+            assertEquals(ForeignKeyState.ACTIVE, state(reopened));
             reopened.run("orphan", () -> {
                 Transaction transaction = reopened.begin();
                 try {

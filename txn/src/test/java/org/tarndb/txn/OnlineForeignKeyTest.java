@@ -369,7 +369,7 @@ class OnlineForeignKeyTest {
             writer.prepare();
             fixture.run();
             assertEquals(
-                    ForeignKeyState.PUBLIC,
+                    ForeignKeyState.ACTIVE,
                     fixture.state(fixture.db.database.pipeline().tip()));
             writer.failJournalWrite();
             assertEquals(

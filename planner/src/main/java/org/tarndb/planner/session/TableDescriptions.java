@@ -39,7 +39,7 @@ final class TableDescriptions {
         if (table.hasPrimaryKey()) {
             indexes.add(describePrimaryKey(table));
         }
-        table.indexes().stream().filter(IndexDef::isPublic).forEach(index -> indexes.add(describeIndex(table, index)));
+        table.indexes().stream().filter(IndexDef::isActive).forEach(index -> indexes.add(describeIndex(table, index)));
         return new TableInfo(
                 name.schema(),
                 name.name(),
@@ -48,7 +48,7 @@ final class TableDescriptions {
                 columns,
                 indexes,
                 table.foreignKeys().stream()
-                        .filter(ForeignKeyDef::isPublic)
+                        .filter(ForeignKeyDef::isActive)
                         .map(key -> describeForeignKey(view.catalog(), table, key))
                         .toList(),
                 () -> view.table(table).count());

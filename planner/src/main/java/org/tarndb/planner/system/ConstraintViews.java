@@ -88,7 +88,7 @@ final class ConstraintViews {
             add.accept(table.primaryKeyName(), "PRIMARY KEY");
         }
         for (IndexDef index : table.indexes()) {
-            if (index.isUniqueConstraint() && index.isPublic()) {
+            if (index.isUniqueConstraint() && index.isActive()) {
                 add.accept(index.name(), "UNIQUE");
             }
         }
@@ -111,7 +111,7 @@ final class ConstraintViews {
     private static void keyColumnUsage(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
         addKeyColumnRows(context, table, table.primaryKeyName(), table.primaryKey(), false, rows);
         for (IndexDef index : table.indexes()) {
-            if (index.isUniqueConstraint() && index.isPublic()) {
+            if (index.isUniqueConstraint() && index.isActive()) {
                 addKeyColumnRows(context, table, index.name(), ordinals(index), false, rows);
             }
         }
@@ -122,7 +122,7 @@ final class ConstraintViews {
 
     /** Returns a table's foreign keys, excluding those that are still being added online. */
     private static List<ForeignKeyDef> activeForeignKeys(TableDef table) {
-        return table.foreignKeys().stream().filter(ForeignKeyDef::isPublic).toList();
+        return table.foreignKeys().stream().filter(ForeignKeyDef::isActive).toList();
     }
 
     private static List<Integer> ordinals(IndexDef index) {

@@ -298,7 +298,7 @@ public final class InformationSchema {
             for (TableDef table : objects(context, TableDef.class)) {
                 if (table.hasPrimaryKey()) {
                     rows.add(indexRow(
-                            context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "PUBLIC"));
+                            context, table, table.primaryKeyName(), new IndexShape(List.of(), true), true, "ACTIVE"));
                 }
                 for (IndexDef index : visibleIndexes(table)) {
                     rows.add(indexRow(

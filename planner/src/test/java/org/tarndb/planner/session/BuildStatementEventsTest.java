@@ -143,7 +143,7 @@ class BuildStatementEventsTest {
         }
         boolean fails = stage == Stage.WAITING_FOR_DUPLICATE && confirmed;
         IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
-        assertEquals(buildContinues && !fails, index != null && index.isPublic());
+        assertEquals(buildContinues && !fails, index != null && index.isActive());
         assertEquals(buildContinues && !fails, index != null, "no incomplete index may remain");
         assertEquals(
                 buildContinues ? (fails ? "[[FAILED]]" : "[[DONE]]") : "[[CANCELED]]",
@@ -253,7 +253,7 @@ class BuildStatementEventsTest {
         create.result();
         IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
         assertNotNull(index);
-        assertTrue(index.isPublic());
+        assertTrue(index.isActive());
         assertEquals("[[2]]", client.text("SELECT id FROM t WHERE v = 20"));
     }
 }

@@ -144,7 +144,7 @@ class IndexKindsModelTest {
             for (Kind kind : KINDS) {
                 String duplicates = kind.duplicates == null ? null : kind.duplicates + " HAVING COUNT(*) > 1";
                 String uncomputable = kind.uncomputable == null ? null : "WHERE " + kind.uncomputable;
-                rejects |= hasViolation(IndexDef::isPublic, duplicates, kind);
+                rejects |= hasViolation(IndexDef::isActive, duplicates, kind);
                 rejects |= hasViolation(index -> true, uncomputable, kind);
             }
             for (Kind kind : KINDS) {
@@ -214,7 +214,7 @@ class IndexKindsModelTest {
                 for (Kind kind : KINDS) {
                     IndexDef index = index(kind);
                     assertTrue(
-                            index == null || index.isPublic(),
+                            index == null || index.isActive(),
                             () -> db.database().builds().statuses().toString());
                 }
             } else if (event < 28) {
@@ -233,7 +233,7 @@ class IndexKindsModelTest {
             if (index == null) {
                 events.add(kind.sql);
                 client.run(kind.sql);
-            } else if (index.isPublic()) {
+            } else if (index.isActive()) {
                 events.add("DROP INDEX " + kind.name);
                 client.run("DROP INDEX " + kind.name);
             }
@@ -250,7 +250,7 @@ class IndexKindsModelTest {
         private void runBuilds() {
             for (Kind kind : KINDS) {
                 IndexDef index = index(kind);
-                if (index != null && !index.isPublic()) {
+                if (index != null && !index.isActive()) {
                     events.add("builds " + kind.name);
                     scheduler.background("tarn-build-" + kind.name).release();
                     scheduler.runUntilIdle();

@@ -69,11 +69,11 @@ class OnlineIndexTest {
     void waitsUntilIndexIsActive() {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         assertTrue(create.isBlocked());
-        assertFalse(requireIndex().isPublic());
+        assertFalse(requireIndex().isActive());
         client.run("INSERT INTO t VALUES (4, 40)");
         runBuild();
         create.result();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
         client.run("INSERT INTO t VALUES (5, 50)");
         assertEquals(5L, client.rows("CHECK TABLE t").get(1).get(2));
         assertConsistent();
@@ -88,14 +88,14 @@ class OnlineIndexTest {
     @Test
     void nowaitReturnsImmediatelyAndIfNotExistsWaits() {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
-        assertFalse(requireIndex().isPublic());
+        assertFalse(requireIndex().isActive());
         client.fails(ErrorCode.DUPLICATE_TABLE, "CREATE INDEX i ON t (v) ONLINE");
         client.fails(ErrorCode.DUPLICATE_TABLE, "CREATE INDEX i ON t (v)");
         Call<Long> again = other.call(() -> otherClient.run("CREATE INDEX IF NOT EXISTS i ON t (v) ONLINE"));
         assertTrue(again.isBlocked());
         runBuild();
         again.result();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
     }
 
     @Test
@@ -143,7 +143,7 @@ class OnlineIndexTest {
         other.proceed();
         assertEquals(ErrorCode.INTERRUPTED, create.failure(TarnException.class).code());
         runBuild();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
     }
 
     @Test
@@ -154,7 +154,7 @@ class OnlineIndexTest {
         assertEquals(
                 ErrorCode.CONNECTION_CLOSED, create.failure(TarnException.class).code());
         runBuild();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
     }
 
     @Test
@@ -165,7 +165,7 @@ class OnlineIndexTest {
         assertEquals(
                 ErrorCode.DATABASE_CLOSED, create.failure(TarnException.class).code());
         runBuild();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
     }
 
     @Test
@@ -204,7 +204,7 @@ class OnlineIndexTest {
         client.session().setAutoCommit(false);
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
         runBuild();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
     }
 
     @Test
@@ -223,10 +223,10 @@ class OnlineIndexTest {
         client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
         client.run("ALTER INDEX i PAUSE BUILD");
         runBuild();
-        assertFalse(requireIndex().isPublic());
+        assertFalse(requireIndex().isActive());
         client.run("ALTER INDEX i RESUME BUILD");
         scheduler.runUntilIdle();
-        assertTrue(requireIndex().isPublic());
+        assertTrue(requireIndex().isActive());
         client.fails(ErrorCode.OBJECT_NOT_IN_STATE, "ALTER INDEX i PAUSE BUILD");
         client.run("CREATE INDEX j ON t (v) ONLINE NOWAIT");
         Call<Long> cancel = other.call(() -> otherClient.run("ALTER INDEX j CANCEL BUILD"));

@@ -352,7 +352,7 @@ public final class CatalogCodec {
     public static void writeIndex(ByteWriter writer, IndexDef index) {
         writer.putVarint(index.id()).putString(index.name()).putVarint(index.tableId());
         writeShape(writer, index.shape());
-        writer.putBoolean(index.constraint()).putBoolean(index.isPublic());
+        writer.putBoolean(index.constraint()).putBoolean(index.isActive());
         writeStringMap(writer, index.options());
         writer.putVarint(index.replaces());
     }
@@ -364,7 +364,7 @@ public final class CatalogCodec {
                 reader.getVarint(),
                 readShape(reader),
                 reader.getBoolean(),
-                reader.getBoolean() ? IndexState.PUBLIC : IndexState.BUILDING,
+                reader.getBoolean() ? IndexState.ACTIVE : IndexState.BUILDING,
                 readStringMap(reader),
                 reader.getVarint());
     }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param initiallyDeferred whether the constraint is deferred when a transaction starts; requires {@code deferrable}
  * @param supportingIndexId the ID of the index used to find referencing rows, or {@link #PRIMARY_KEY}; its leading
  *     columns are the referencing columns, in any order
- * @param state PUBLIC unless the constraint is being added online
+ * @param state ACTIVE unless the constraint is being added online
  */
 public record ForeignKeyDef(
         long id,
@@ -33,7 +33,7 @@ public record ForeignKeyDef(
         columns = List.copyOf(columns);
     }
 
-    /** Creates a foreign key in state {@link ForeignKeyState#PUBLIC}. */
+    /** Creates a foreign key in state {@link ForeignKeyState#ACTIVE}. */
     public ForeignKeyDef(
             long id,
             String name,
@@ -56,7 +56,7 @@ public record ForeignKeyDef(
                 deferrable,
                 initiallyDeferred,
                 supportingIndexId,
-                ForeignKeyState.PUBLIC);
+                ForeignKeyState.ACTIVE);
     }
 
     ForeignKeyDef withColumns(List<Integer> ordinals) {
@@ -91,8 +91,8 @@ public record ForeignKeyDef(
     }
 
     /** Returns whether all existing rows are known to satisfy the constraint. */
-    public boolean isPublic() {
-        return state == ForeignKeyState.PUBLIC;
+    public boolean isActive() {
+        return state == ForeignKeyState.ACTIVE;
     }
 
     /** Returns whether new writes are checked against the constraint. */

@@ -7,7 +7,7 @@ public enum ForeignKeyState {
     /** The constraint is enforced for new writes, but existing rows have not been validated. */
     VALIDATING(2),
     /** The constraint is enforced and all rows satisfy it. */
-    PUBLIC(0);
+    ACTIVE(0);
 
     private final int number;
 

@@ -77,9 +77,9 @@ public record IndexDef(
         return new IndexDef(id, name, tableId, shape, constraint, changed, options, replaces);
     }
 
-    /** Returns the definition after a successful build: state PUBLIC and no build options. */
+    /** Returns the definition after a successful build: state ACTIVE and no build options. */
     public IndexDef asActive() {
-        return withState(IndexState.PUBLIC).withOptions(Collections.emptySortedMap());
+        return withState(IndexState.ACTIVE).withOptions(Collections.emptySortedMap());
     }
 
     public boolean isReplacement() {
@@ -95,12 +95,12 @@ public record IndexDef(
         return constraint && !unique();
     }
 
-    public boolean isPublic() {
-        return state == IndexState.PUBLIC;
+    public boolean isActive() {
+        return state == IndexState.ACTIVE;
     }
 
     /** Returns whether the index is active and not partial. */
     public boolean coversAllRows() {
-        return isPublic() && shape.predicate() == null;
+        return isActive() && shape.predicate() == null;
     }
 }

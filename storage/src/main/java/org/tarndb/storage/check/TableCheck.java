@@ -68,7 +68,7 @@ public final class TableCheck {
             results.add(checkIndex(index));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.isPublic()) {
+            if (key.isActive()) {
                 results.add(ReferenceCheck.check(database, table, version.rows(), key, cancellation));
             }
         }
@@ -114,7 +114,7 @@ public final class TableCheck {
             problems.add("index has no tree");
             return problems.result(def.name(), 0, "index");
         }
-        if (def.isPublic() && !indexVersion.isComplete()) {
+        if (def.isActive() && !indexVersion.isComplete()) {
             problems.add("index is active but incomplete");
         }
         checkStructure(indexVersion.entries(), problems);
@@ -124,7 +124,7 @@ public final class TableCheck {
                 findDuplicates(index, indexVersion.entries(), problems);
             }
         }
-        String kind = (def.unique() ? "unique index" : "index") + (def.isPublic() ? "" : ", being built");
+        String kind = (def.unique() ? "unique index" : "index") + (def.isActive() ? "" : ", being built");
         return problems.result(def.name(), indexVersion.entries().size(), kind);
     }
 
@@ -279,7 +279,7 @@ public final class TableCheck {
             }
             IndexDef index = referenced.index(key.referencedIndexId());
             IndexVersion entries = referencedVersion.index(key.referencedIndexId());
-            if (index == null || entries == null || !index.unique() || !index.isPublic()) {
+            if (index == null || entries == null || !index.unique() || !index.isActive()) {
                 return new CheckResult("referenced unique index does not exist", key.name(), 0, "foreign key");
             }
             return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), entries.entries())

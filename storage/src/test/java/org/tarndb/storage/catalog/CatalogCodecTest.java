@@ -44,7 +44,7 @@ class CatalogCodecTest {
                                 random.nextInt(columns.size()), random.nextBoolean(), random.nextBoolean())),
                         random.nextBoolean(),
                         random.nextBoolean(),
-                        random.nextBoolean() ? IndexState.PUBLIC : IndexState.BUILDING));
+                        random.nextBoolean() ? IndexState.ACTIVE : IndexState.BUILDING));
             }
             List<Integer> key = random.nextBoolean() ? List.of() : List.of(random.nextInt(columns.size()));
             catalog = catalog.withTable(TableDef.builder(tableId, new TableName(Catalog.DEFAULT_SCHEMA, "T" + t))

@@ -56,7 +56,7 @@ class TableAlterationsTest {
                 defs.add(new ColumnDef("C" + i, columns.get(i).type, true, null));
             }
             IndexDef index =
-                    new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.PUBLIC);
+                    new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.ACTIVE);
             table = new TableDef(
                     1, new TableName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(), "T_PKEY", List.of(index));
         }

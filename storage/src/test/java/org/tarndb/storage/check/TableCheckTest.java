@@ -25,7 +25,7 @@ import org.tarndb.storage.version.TableVersion;
 
 /** Injects each kind of inconsistency into a table and checks that it is reported. */
 class TableCheckTest {
-    private static final IndexDef UNIQUE = index(2, "UNIQ", true, IndexState.PUBLIC);
+    private static final IndexDef UNIQUE = index(2, "UNIQ", true, IndexState.ACTIVE);
     private static final IndexDef BUILDING = index(3, "BUILDING", false, IndexState.BUILDING);
     private static final TableDef TABLE = new TableDef(
             1,

@@ -168,7 +168,11 @@ class EntrySorterTest {
     }
 
     private static ErrorCode codeOf(Fault fault) {
-        return fault == Fault.DISK_FULL ? ErrorCode.DISK_FULL : ErrorCode.IO_ERROR;
+        return switch (fault) {
+            case DISK_FULL -> ErrorCode.DISK_FULL;
+            case TOO_MANY_OPEN_FILES -> ErrorCode.TOO_MANY_OPEN_FILES;
+            default -> ErrorCode.IO_ERROR;
+        };
     }
 
     /** Fails each file operation in turn. Only a failed deletion may leave a file, and it must not fail the sort. */

@@ -129,7 +129,7 @@ public final class ChangeApplier {
 
     private static IndexVersion newIndex(
             Catalog catalog, IndexDef index, TableVersion table, Changes changes, SortSpace sorts) {
-        if (!index.isPublic()) {
+        if (!index.isActive()) {
             return IndexVersion.startBuild(index.id());
         }
         Tree<byte[]> built = changes.builtIndexes().get(index.id());

@@ -119,7 +119,7 @@ final class ChangesPreparation implements Preparation {
             TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null) {
                 for (IndexEntries index : table.entries()) {
-                    if (index.index().unique() && !index.index().isPublic()) {
+                    if (index.index().unique() && !index.index().isActive()) {
                         computed.computableEntries(index, writeSet.changes(i));
                     }
                 }

@@ -263,7 +263,7 @@ public final class ForeignKeyEnforcer {
      */
     private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet writeSet) {
         Tree<byte[]> changed = writeSet.changesOf(mapping.referencing().id());
-        Set<LockKey> before = mapping.key().isPublic() ? Set.of() : keysBefore(mapping, changed);
+        Set<LockKey> before = mapping.key().isActive() ? Set.of() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
             byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());

@@ -88,7 +88,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
         boolean isBeingBuilt = false;
         for (IndexDef index : table.indexes()) {
             if (index.unique() && index.shape().predicate() == null && haveSameColumns(ordinalsOf(index), referenced)) {
-                if (index.isPublic()) {
+                if (index.isActive()) {
                     return index;
                 }
                 isBeingBuilt = true;

@@ -229,7 +229,7 @@ public sealed interface CatalogChange {
             if (key == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot validate a dropped foreign key");
             }
-            return catalog.withForeignKey(tableId, key.withState(ForeignKeyState.PUBLIC));
+            return catalog.withForeignKey(tableId, key.withState(ForeignKeyState.ACTIVE));
         }
     }
 

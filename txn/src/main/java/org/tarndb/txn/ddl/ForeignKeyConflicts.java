@@ -47,7 +47,7 @@ final class ForeignKeyConflicts {
         boolean isSameKey = before.primaryKey().equals(after.primaryKey());
         for (ForeignKeyDef key : before.foreignKeys()) {
             boolean needsKey = key.supportingIndexId() == ForeignKeyDef.PRIMARY_KEY;
-            if (!key.isPublic() || (needsKey && !isSameKey) || !haveSameTypes(before, after, key.columns())) {
+            if (!key.isActive() || (needsKey && !isSameKey) || !haveSameTypes(before, after, key.columns())) {
                 throw conflict(new ForeignKeyReference(before, key), "rewriting the table");
             }
         }

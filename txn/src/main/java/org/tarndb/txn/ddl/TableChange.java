@@ -154,7 +154,7 @@ public sealed interface TableChange {
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
             for (IndexDef index : table.indexes()) {
-                if (!index.isPublic()) {
+                if (!index.isActive()) {
                     throw conflict(table, "New index \"" + index.name() + "\" is being built.");
                 }
             }

@@ -41,9 +41,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def;
     }
 
-    boolean isPublic() {
+    boolean isActive() {
         IndexDef def = table.index(index.indexId());
-        return def != null && def.isPublic();
+        return def != null && def.isActive();
     }
 
     /** Returns the number of rows up to and including the build cursor. */

@@ -221,7 +221,7 @@ final class BuildWorker implements Runnable {
                 if (prepared.commit().isConfirmed()) {
                     return true;
                 }
-            } else if (outcome instanceof StepOutcome.InUse && isPublic()) {
+            } else if (outcome instanceof StepOutcome.InUse && isActive()) {
                 return false;
             } else if (outcome instanceof StepOutcome.Dropped && awaitDropped()) {
                 return true;
@@ -233,14 +233,14 @@ final class BuildWorker implements Runnable {
      * Returns whether the index is confirmed as public. If commits are pending, waits for them and returns false,
      * because a rollback of the activation or of the dependent foreign key would allow the removal.
      */
-    private boolean isPublic() {
+    private boolean isActive() {
         PendingCommit pending = pipeline.lastPendingUpTo(pipeline.tip().csn());
         if (pending != null) {
             await(BuildWait.Reason.REMOVAL, pending, shutdown);
             return false;
         }
         BuildState state = BuildState.find(pipeline.confirmed(), build.index());
-        return state != null && state.isPublic();
+        return state != null && state.isActive();
     }
 
     /** Waits for pending commits, since a prepared drop can roll back, and returns whether the object is gone. */

@@ -348,7 +348,7 @@ public final class IndexBuild {
         AtomicReference<BuildSettings> changed = new AtomicReference<>();
         CatalogCommit preparation = new CatalogCommit(tip -> {
             BuildState state = BuildState.find(tip, index);
-            if (state == null || state.isPublic()) {
+            if (state == null || state.isActive()) {
                 throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, describe() + " is not being built")
                         .withDetail(state == null ? "The object no longer exists." : "The build is complete.");
             }
@@ -368,7 +368,7 @@ public final class IndexBuild {
 
     private boolean isIndexBuilding() {
         BuildState state = BuildState.find(pipeline.tip(), index);
-        return state != null && !state.isPublic();
+        return state != null && !state.isActive();
     }
 
     private void apply(BuildSettings changed) {

@@ -82,7 +82,7 @@ public final class IndexBuilds implements AutoCloseable {
         Catalog catalog = pipeline.confirmed().catalog();
         for (TableDef table : catalog.tables()) {
             for (ForeignKeyDef key : table.foreignKeys()) {
-                if (!key.isPublic()) {
+                if (!key.isActive()) {
                     resume(
                             table,
                             Registration.OfForeignKey.indexOrPlaceholder(table, key),
@@ -90,7 +90,7 @@ public final class IndexBuilds implements AutoCloseable {
                 }
             }
             for (IndexDef index : table.indexes()) {
-                if (!index.isPublic() && !supportsForeignKey(table, index)) {
+                if (!index.isActive() && !supportsForeignKey(table, index)) {
                     resume(table, index, null);
                 }
             }

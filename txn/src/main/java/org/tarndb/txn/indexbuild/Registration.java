@@ -266,7 +266,7 @@ abstract class Registration {
             if (replaced == null) {
                 throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + index.name() + "\" does not exist");
             }
-            if (!replaced.isPublic()) {
+            if (!replaced.isActive()) {
                 throw new TarnException(
                         ErrorCode.OBJECT_NOT_IN_STATE,
                         "cannot reindex index \"" + replaced.name() + "\" while it is being built");

@@ -53,7 +53,7 @@ final class TableValidation {
     private static boolean hasAllIndexes(TableDef now, List<IndexReads> read) {
         for (IndexReads indexReads : read) {
             IndexDef index = now.index(indexReads.indexId());
-            if (index == null || !index.isPublic()) {
+            if (index == null || !index.isActive()) {
                 return false;
             }
         }

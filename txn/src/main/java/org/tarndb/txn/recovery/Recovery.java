@@ -96,7 +96,7 @@ public final class Recovery {
         for (IndexDef index : table.indexes()) {
             // Build steps are not persistent, so an unfinished build starts over.
             version = version.withIndex(
-                    index.isPublic()
+                    index.isActive()
                             ? new IndexVersion(
                                     index.id(),
                                     readEntries(checkpoint, TreeRef.index(table.id(), index.id())),

@@ -30,7 +30,7 @@ final class VersionTrees {
             action.accept(TreeRef.rows(table.id()), temporary ? Tree.empty() : tableVersion.rows());
             for (IndexVersion index : tableVersion.indexes()) {
                 IndexDef def = table.index(index.indexId());
-                if (def != null && def.isPublic()) {
+                if (def != null && def.isActive()) {
                     action.accept(
                             TreeRef.index(table.id(), index.indexId()), temporary ? Tree.empty() : index.entries());
                 }

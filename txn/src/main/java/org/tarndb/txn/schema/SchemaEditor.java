@@ -343,7 +343,7 @@ public final class SchemaEditor {
                 tableId,
                 spec.shape(),
                 spec.constraint(),
-                IndexState.PUBLIC);
+                IndexState.ACTIVE);
     }
 
     private static long sortBytes(IndexSpec spec) {
@@ -374,7 +374,7 @@ public final class SchemaEditor {
                 .min(Comparator.comparing(IndexDef::isOwnedByForeignKey))
                 .orElseThrow(
                         () -> new TarnException(ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist"));
-        if (!index.isPublic()) {
+        if (!index.isActive()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
         }
@@ -480,7 +480,7 @@ public final class SchemaEditor {
     /** Blocks the writers on both sides of a foreign key. Throws OBJECT_IN_USE if it is being added online. */
     void lockBothTables(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
-        if (!key.isPublic()) {
+        if (!key.isActive()) {
             throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
                     .withHint("Wait for the build to finish, or cancel it.");
         }

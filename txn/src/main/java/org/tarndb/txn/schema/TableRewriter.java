@@ -145,12 +145,12 @@ final class TableRewriter {
 
     private void requireNoBuild() {
         for (IndexDef index : table.indexes()) {
-            if (!index.isPublic()) {
+            if (!index.isActive()) {
                 throw buildInProgress("index \"" + index.name() + "\"");
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            if (!key.isPublic()) {
+            if (!key.isActive()) {
                 throw buildInProgress("foreign key \"" + key.name() + "\"");
             }
         }

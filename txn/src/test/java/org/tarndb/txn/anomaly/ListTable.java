@@ -109,7 +109,7 @@ final class ListTable {
         TableView rows = view.table(table);
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         for (IndexDef index : table.indexes()) {
-            if (index.isPublic()) {
+            if (index.isActive()) {
                 cursor = rows.scan(index, KeyRange.all(), false);
             }
         }

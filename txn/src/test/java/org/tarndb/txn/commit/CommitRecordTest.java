@@ -65,7 +65,7 @@ class CommitRecordTest {
                 List.of(new IndexColumn(0, random.nextBoolean(), random.nextBoolean())),
                 random.nextBoolean(),
                 random.nextBoolean(),
-                random.nextBoolean() ? IndexState.PUBLIC : IndexState.BUILDING);
+                random.nextBoolean() ? IndexState.ACTIVE : IndexState.BUILDING);
         TableDef table = new TableDef(
                 id,
                 new TableName("s", "t"),

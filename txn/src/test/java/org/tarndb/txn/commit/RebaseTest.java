@@ -47,7 +47,7 @@ class RebaseTest {
             List.of(index(2, "plain", false), index(3, "uniq", true)));
 
     private static IndexDef index(long id, String name, boolean unique) {
-        return new IndexDef(id, name, 1, List.of(new IndexColumn(1, false, false)), unique, false, IndexState.PUBLIC);
+        return new IndexDef(id, name, 1, List.of(new IndexColumn(1, false, false)), unique, false, IndexState.ACTIVE);
     }
 
     private static byte[] row(long a, @Nullable Long b) {

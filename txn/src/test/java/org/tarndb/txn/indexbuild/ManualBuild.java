@@ -50,7 +50,7 @@ public final class ManualBuild {
         if (index == null) {
             return Outcome.DROPPED;
         }
-        return index.isPublic()
+        return index.isActive()
                 ? Outcome.COMPLETE
                 : toOutcome(builder(index, onCheck).step());
     }

@@ -80,7 +80,7 @@ class BuildLifecycleMatrixTest {
 
     @ParameterizedTest
     @MethodSource("stages")
-    void droppingPublicIndexDoesNotAffectWriter(WriterOutcome outcome, int stage) {
+    void droppingActiveIndexDoesNotAffectWriter(WriterOutcome outcome, int stage) {
         for (Change change : CHANGES) {
             Script build = BuildScripts.FINISH.then(
                     new Script("B", List.of(Event.ALL_LOGGED, Event.DROP_INDEX, Event.DROP_LOGGED)));

@@ -86,7 +86,7 @@ final class ConsistencyChecker {
                 () -> "the rows of version " + version.csn());
         IndexDef index = version.catalog().index(Simulation.INDEX);
         IndexState state =
-                index == null ? IndexState.ABSENT : index.isPublic() ? IndexState.PUBLIC : IndexState.BUILDING;
+                index == null ? IndexState.ABSENT : index.isActive() ? IndexState.ACTIVE : IndexState.BUILDING;
         assertEquals(expected.index, state, () -> "the index of version " + version.csn());
         IndexVersion entries = index == null ? null : found.index(index.id());
         if (index != null && entries != null) {
@@ -123,7 +123,7 @@ final class ConsistencyChecker {
     private void check(ReadView view) {
         TableDef table = view.catalog().table(TestDatabase.T);
         IndexDef index = view.catalog().index(Simulation.INDEX);
-        if (table != null && index != null && index.isPublic()) {
+        if (table != null && index != null && index.isActive()) {
             checkScan(view.table(table), index);
         }
     }

@@ -41,7 +41,7 @@ final class DropDriver {
 
     /** Drops the index if it is confirmed as public. This does not wait for writers. */
     void dropIndex() {
-        if (canDrop() && pipeline.limbo().isEmpty() && pipeline.tip().index == IndexState.PUBLIC) {
+        if (canDrop() && pipeline.limbo().isEmpty() && pipeline.tip().index == IndexState.ACTIVE) {
             begin(
                     statement -> statement.schema().dropIndex(Simulation.INDEX),
                     () -> pipeline.addIndex(Kind.DROPPED_INDEX, IndexState.ABSENT, Cursor.NOTHING));

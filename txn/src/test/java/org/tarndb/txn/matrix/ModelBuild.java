@@ -151,7 +151,7 @@ final class ModelBuild {
         if (!tip.cursor.isEnd()) {
             return Outcome.RETRY;
         }
-        activation = pipeline.addIndex(Kind.ACTIVATION, IndexState.PUBLIC, Cursor.END);
+        activation = pipeline.addIndex(Kind.ACTIVATION, IndexState.ACTIVE, Cursor.END);
         return Outcome.PREPARED;
     }
 

@@ -24,7 +24,7 @@ final class ModelVersion {
     enum IndexState {
         ABSENT,
         BUILDING,
-        PUBLIC
+        ACTIVE
     }
 
     /** A build cursor. Cursors are compared by identity, so a retried step has a different one. */

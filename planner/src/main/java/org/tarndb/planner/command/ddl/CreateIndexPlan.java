@@ -98,7 +98,7 @@ final class CreateIndexPlan implements CommandPlan {
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;
         }
-        IndexBuild build = index == null || index.isPublic()
+        IndexBuild build = index == null || index.isActive()
                 ? null
                 : session.database().builds().find(name);
         if (build != null && !node.nowait()) {

@@ -72,7 +72,7 @@ final class ReindexPlan implements CommandPlan {
         if (node.target() == Reindex.Target.TABLE) {
             TableDef table = names.requireTable(node.name());
             return new Target(
-                    table, table.indexes().stream().filter(IndexDef::isPublic).toList());
+                    table, table.indexes().stream().filter(IndexDef::isActive).toList());
         }
         IndexDef index = names.requireIndex(node.name());
         return new Target(Objects.requireNonNull(names.catalog().table(index.tableId())), List.of(index));

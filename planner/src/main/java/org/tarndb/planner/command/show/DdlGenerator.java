@@ -129,7 +129,7 @@ final class DdlGenerator {
     /** Returns the statement that creates an index or a unique constraint. An unfinished index gets ONLINE NOWAIT. */
     static String createIndex(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
-        String build = index.isPublic() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
+        String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
         if (index.isUniqueConstraint()) {
             return addConstraint(table, index.name()) + "UNIQUE" + nullTreatment(shape) + " "
                     + indexColumns(table, shape) + build;
@@ -172,7 +172,7 @@ final class DdlGenerator {
                 + " REFERENCES " + name(parent) + " " + columns(parent, referenced)
                 + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
                 + (key.deferrable() ? " DEFERRABLE" : "") + (key.initiallyDeferred() ? " INITIALLY DEFERRED" : "")
-                + (key.isPublic() ? "" : " ONLINE NOWAIT");
+                + (key.isActive() ? "" : " ONLINE NOWAIT");
     }
 
     private static String action(String event, ReferentialAction action) {

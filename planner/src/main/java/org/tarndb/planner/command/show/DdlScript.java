@@ -161,11 +161,11 @@ final class DdlScript {
             for (IndexDef index : table.indexes()) {
 
                 if (!index.isReplacement() && !index.isOwnedByForeignKey()) {
-                    (index.isPublic() ? active : building).put(index.id(), DdlGenerator.createIndex(table, index));
+                    (index.isActive() ? active : building).put(index.id(), DdlGenerator.createIndex(table, index));
                 }
             }
             for (ForeignKeyDef key : table.foreignKeys()) {
-                (key.isPublic() ? active : building).put(key.id(), ddl.addForeignKey(table, key));
+                (key.isActive() ? active : building).put(key.id(), ddl.addForeignKey(table, key));
             }
         }
         statements.addAll(active.values());

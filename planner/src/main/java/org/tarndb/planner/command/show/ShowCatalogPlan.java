@@ -102,7 +102,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
                             name.schema(),
                             index.name(),
                             name.name(),
-                            index.isPublic() ? "active" : "building",
+                            index.isActive() ? "active" : "building",
                             definition));
                 }
             }

@@ -53,7 +53,7 @@ public final class TableTerms {
     public static TableTerms of(TableDef table, Function<String, Expr> binder) {
         TableTerms result = ofColumns(table);
         for (IndexDef index : table.indexes()) {
-            if (index.isPublic() && index.shape().isComputed()) {
+            if (index.isActive() && index.shape().isComputed()) {
                 result.add(table, index, binder);
             }
         }

@@ -108,7 +108,7 @@ final class Selectivity {
             if (sargable != null && index.coversAllRows() && terms.term(index, 0) == sargable.term()) {
                 return rangeSelectivity(def, index, sargable, rows);
             }
-            if (index.isPublic() && terms.isPredicate(index, expr)) {
+            if (index.isActive() && terms.isPredicate(index, expr)) {
                 return rows == 0 ? 0 : Math.min(1, statistics.entries(def, index) / rows);
             }
         }

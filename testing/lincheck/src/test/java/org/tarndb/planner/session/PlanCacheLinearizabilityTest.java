@@ -24,7 +24,7 @@ public class PlanCacheLinearizabilityTest {
     public PlanCacheLinearizabilityTest() {
         for (int text = 0; text < statements.length; text++) {
             for (int session = 0; session < 2; session++) {
-                statements[text][session] = new ParsedStatement("SELECT " + text, SearchPath.of("PUBLIC"), PARSED);
+                statements[text][session] = new ParsedStatement("SELECT " + text, SearchPath.of("public"), PARSED);
             }
         }
     }
@@ -45,7 +45,7 @@ public class PlanCacheLinearizabilityTest {
 
     @Operation
     public int get(@Param(name = "text") int text) {
-        ParsedStatement found = cache.get(SearchPath.of("PUBLIC"), "SELECT " + text, List.of());
+        ParsedStatement found = cache.get(SearchPath.of("public"), "SELECT " + text, List.of());
         return found == null ? -1 : sessionOf(text, found);
     }
 
