@@ -307,7 +307,7 @@ final class BuildFixture implements AutoCloseable {
         }
     }
 
-    /** Checks that a scan of each public index equals a sorted table scan. */
+    /** Checks that a scan of each active index equals a sorted table scan. */
     static void checkIndexScans(ReadView view) {
         for (TableDef table : view.catalog().tables()) {
             for (IndexDef index : table.indexes()) {

@@ -32,7 +32,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Runs random transactions while a foreign key is added online. No commit may create an orphan once the key is
- * enforced, a public key must have no orphans, and the build may fail only on a confirmed orphan.
+ * enforced, an active key must have no orphans, and the build may fail only on a confirmed orphan.
  */
 class OnlineForeignKeyModelTest {
     private static final int EVENTS = 100;
@@ -156,7 +156,7 @@ class OnlineForeignKeyModelTest {
                 Set<Long> missing = missing(version);
                 ForeignKeyState state = build.state(version);
                 if (state == ForeignKeyState.ACTIVE) {
-                    assertEquals(Set.of(), missing, () -> context + ": orphan exists although the key is public");
+                    assertEquals(Set.of(), missing, () -> context + ": orphan exists although the key is active");
                 }
                 if (before != null && enforced(version)) {
                     assertTrue(

@@ -35,7 +35,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced
- * and commit afterward, and concurrent DDL. A version in which the key is public must have no orphans.
+ * and commit afterward, and concurrent DDL. A version in which the key is active must have no orphans.
  */
 class OnlineForeignKeyTest {
     /** The outcome of a prepared transaction. */

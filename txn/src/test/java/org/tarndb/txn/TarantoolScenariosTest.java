@@ -329,7 +329,7 @@ class TarantoolScenariosTest {
         }
     }
 
-    /** Runs at each cursor position, and on a public index when {@code steps} is -1. */
+    /** Runs at each cursor position, and on an active index when {@code steps} is -1. */
     @ParameterizedTest
     @CsvSource({"-1, false", "-1, true", "0, false", "0, true", "1, false", "1, true", "2, false", "2, true"})
     void issue11660KeyReuseFailsWhenDeleteRollsBack(int steps, boolean prepared) {

@@ -228,7 +228,7 @@ public final class IndexBuild {
     }
 
     /**
-     * Waits until the index or foreign key is public.
+     * Waits until the index or foreign key is active.
      *
      * @param waitCancellation cancels the wait but not the build
      * @throws TarnException the build's error, such as {@code UNIQUE_VIOLATION}, {@code FOREIGN_KEY_VIOLATION},

@@ -155,7 +155,7 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /**
-     * Starts rebuilding a public index in the background. Queries use the old entries until a single commit replaces
+     * Starts rebuilding an active index in the background. Queries use the old entries until a single commit replaces
      * them.
      *
      * @param options the build settings as index options

@@ -232,7 +232,7 @@ final class CrashSimulation implements AutoCloseable {
         db.checkInvariants();
         IndexDef index = db.database.confirmedVersion().catalog().index(Simulation.INDEX);
         if (index != null) {
-            assertTrue(index.isActive(), "the index is public");
+            assertTrue(index.isActive(), "the index is active");
             List<String> expected = scan(null).stream()
                     .sorted(KeyKind.PLAIN.order())
                     .map(Row::toString)
