@@ -23,6 +23,7 @@ import java.sql.Struct;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -308,7 +309,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
 
     @Override
     public @Nullable String getSchema() throws SQLException {
-        return this.<@Nullable String>callLocked(session::schema);
+        return callLocked(() -> Optional.ofNullable(session.schema())).orElse(null);
     }
 
     /** Sets the schema by its stored name, which is lower case unless it was created with quotes. */
