@@ -181,24 +181,24 @@ class DatabaseFilesTest {
         ByteBuffer.wrap(newer).putInt(56, Crc32c.of(newer, 0, 56));
         files.setContents(identity, newer);
         String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, files.env(1), DATABASE);
-        assertTrue(message.contains("version 7") && message.contains("version 2"), message);
+        assertTrue(message.contains("version 7") && message.contains("version 3"), message);
     }
 
     @Test
     void rejectsOlderFormatVersionWithoutModifyingFiles() throws IOException {
         Path path = temporary.resolve("db");
         DatabaseFiles.open(Env.system(), path).close();
-        SectionType version1 = new SectionType(DatabaseIdentity.SECTION_TYPE.magic(), 1, "database identity");
-        Files.write(path.resolve(DatabaseIdentity.FILE_NAME), FileSection.encode(version1, new byte[16]));
+        SectionType previous = new SectionType(DatabaseIdentity.SECTION_TYPE.magic(), 2, "database identity");
+        Files.write(path.resolve(DatabaseIdentity.FILE_NAME), FileSection.encode(previous, new byte[16]));
         Files.writeString(path.resolve("tarn.lock"), "previous owner");
         Map<Path, String> before = readDirectory(path);
 
         String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, Env.system(), path);
         TarnException error = assertThrows(TarnException.class, () -> DatabaseFiles.openExisting(Env.system(), path));
 
-        assertTrue(message.contains("has unsupported format version 1"), message);
+        assertTrue(message.contains("has unsupported format version 2"), message);
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, error.code());
-        assertEquals("This release of Tarn supports format version 2.", error.detail());
+        assertEquals("This release of Tarn supports format version 3.", error.detail());
         assertEquals(before, readDirectory(path));
     }
 
