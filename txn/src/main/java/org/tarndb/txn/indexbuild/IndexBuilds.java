@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.index.SortSpace;
@@ -180,11 +182,21 @@ public final class IndexBuilds implements AutoCloseable {
                             .withHint("Retry after that transaction ends.");
                 }
             }
+            registration.expressionTypes().forEach(type -> lockType(owner, type));
             IndexBuild build = awaitRegistered(registration, cancellation);
             launch(build);
             return build;
         } finally {
             locks.releaseAll(owner);
+        }
+    }
+
+    /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
+    private void lockType(LockOwner owner, TypeDef type) {
+        if (!locks.tryAcquire(owner, CatalogLocks.ofDefinition(type.id()), LockMode.SHARED)) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE, type.describe() + " is being altered by another transaction")
+                    .withHint("Retry after that transaction ends.");
         }
     }
 

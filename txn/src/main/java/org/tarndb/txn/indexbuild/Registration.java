@@ -6,12 +6,14 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -55,6 +57,14 @@ abstract class Registration {
         return plannedTable;
     }
 
+    /** Returns the enum types whose names and labels the index's expressions may mention. */
+    List<TypeDef> expressionTypes() {
+        return index().shape().isComputed()
+                ? TypeDef.usedBy(
+                        plannedTable.columns().stream().map(ColumnDef::type).toList())
+                : List.of();
+    }
+
     TableName qualify(String name) {
         return new TableName(plannedTable.name().schema(), name);
     }
@@ -67,7 +77,9 @@ abstract class Registration {
                     ErrorCode.UNDEFINED_TABLE, "table \"" + plannedTable.name().name() + "\" does not exist");
         }
         if (current.layout().schemaId() != plannedTable.layout().schemaId()
-                || !current.name().equals(plannedTable.name())) {
+                || !current.name().equals(plannedTable.name())
+                || !expressionTypes().stream()
+                        .allMatch(type -> type.equals(tip.catalog().object(type.id())))) {
             throw schemaChanged();
         }
         return changes(tip.catalog(), current);
