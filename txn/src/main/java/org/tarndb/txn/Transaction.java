@@ -109,7 +109,14 @@ public final class Transaction {
      */
     public ReadView view() {
         requireActive();
-        return state.viewOf(state.versionToRead());
+        try {
+            return state.viewOf(state.versionToRead());
+        } catch (TarnException e) {
+            if (e.code() == ErrorCode.SCHEMA_CHANGED) {
+                rollback(); // The catalog changes conflict with a commit, so no later statement could be planned.
+            }
+            throw e;
+        }
     }
 
     /**

@@ -115,6 +115,7 @@ public final class DefaultSession implements Session {
         try {
             return new DefaultPreparedSql(this, parsed, engine.plan(parsed, transaction.view(), context));
         } catch (TarnException e) {
+            transaction.afterError(e);
             return new DefaultPreparedSql(
                     this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), transaction.view(), List.of()));
         } finally {

@@ -11,7 +11,7 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class EnumIndexBuildTest {
+class OnlineBuildConflictTest {
     @Test
     void rejectsOnlineBuildDuringUncommittedLabelRename(@TempDir Path directory) throws SQLException {
         try (Connection first = DriverManager.getConnection("jdbc:tarn:" + directory);
@@ -31,6 +31,23 @@ class EnumIndexBuildTest {
             builder.execute("CREATE INDEX CONCURRENTLY i ON t (id) WHERE v = 'new'");
             builder.execute("REINDEX INDEX CONCURRENTLY i");
             assertEquals(1, builder.executeUpdate("INSERT INTO t VALUES (1, 'new')"));
+        }
+    }
+
+    @Test
+    void rollsBackWhenPlanningDetectsConflict(@TempDir Path directory) throws SQLException {
+        try (Connection first = DriverManager.getConnection("jdbc:tarn:" + directory);
+                Connection second = DriverManager.getConnection("jdbc:tarn:" + directory);
+                Statement dropper = first.createStatement();
+                Statement builder = second.createStatement()) {
+            dropper.execute("CREATE TABLE t (id int PRIMARY KEY, v int)");
+            dropper.execute("BEGIN");
+            dropper.execute("ALTER TABLE t DROP COLUMN v");
+            builder.execute("CREATE INDEX CONCURRENTLY i ON t (v)");
+
+            assertThrows(SQLException.class, () -> dropper.execute("COMMIT"));
+            dropper.execute("ROLLBACK");
+            assertEquals(1, dropper.executeUpdate("INSERT INTO t VALUES (1, 2)"));
         }
     }
 }
