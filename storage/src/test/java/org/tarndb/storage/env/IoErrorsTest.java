@@ -41,7 +41,7 @@ class IoErrorsTest {
     }
 
     @Test
-    void recognizesDescriptorShortage() {
+    void recognizesTooManyOpenFiles() {
         IOException cause = new FileNotFoundException("/db/f (Too many open files)");
         assertEquals(
                 ErrorCode.TOO_MANY_OPEN_FILES,

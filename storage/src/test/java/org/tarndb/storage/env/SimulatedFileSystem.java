@@ -115,7 +115,9 @@ public final class SimulatedFileSystem implements FileSystem {
         faults.clear();
     }
 
-    /** Schedules power loss at the modifying operation with this zero-based number. See {@link #isModifying}. */
+    /**
+     * Schedules power loss at the modifying operation with this zero-based number, as counted by {@link #changes()}.
+     */
     public synchronized void cutPowerAt(long change) {
         powerCutAt = change;
     }

@@ -140,7 +140,7 @@ class JournalCrashTest {
                 JournalOptions options = new JournalOptions(policy, 200 + random.nextInt(5000));
                 JournalFixture fixture = open(files, model, options, random.nextLong(), context);
                 model.rejectedFrom = Long.MAX_VALUE;
-                long reported = model.durableCsn;
+                long durableBeforeRound = model.durableCsn;
                 appendAtRandom(fixture, model, random);
                 model.recordOutcomes(fixture.listener);
                 int shutdownMode = random.nextInt(3);
@@ -153,7 +153,7 @@ class JournalCrashTest {
                 } else {
                     after = files.crash(random.nextLong());
                     // Without syncing, this round's records may be lost, but records from earlier rounds may not.
-                    model.durableCsn = policy.durability() == Durability.SYNC ? model.durableCsn : reported;
+                    model.durableCsn = policy.durability() == Durability.SYNC ? model.durableCsn : durableBeforeRound;
                 }
                 fixture.journal.close();
                 files = after;

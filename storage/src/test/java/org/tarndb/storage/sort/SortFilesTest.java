@@ -114,13 +114,13 @@ class SortFilesTest {
         Path first = spill(sortFiles);
         Path second = spill(sortFiles);
         files.fail(Operation.DELETE, first.toString(), 0, 1, Fault.IO_ERROR);
-        List<String> notes = SortFiles.deleteLeftovers(files, DATABASE_TMP);
-        assertEquals(1, notes.size());
-        assertTrue(notes.get(0).contains(first.toString()), notes::toString);
+        List<String> warnings = SortFiles.deleteLeftovers(files, DATABASE_TMP);
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains(first.toString()), warnings::toString);
         assertEquals(List.of(first), files.allFiles());
         files.fail(Operation.LIST, "**", 0, 1, Fault.IO_ERROR);
-        notes = SortFiles.deleteLeftovers(files, DATABASE_TMP);
-        assertTrue(notes.get(0).contains(DATABASE_TMP.toString()), notes::toString);
+        warnings = SortFiles.deleteLeftovers(files, DATABASE_TMP);
+        assertTrue(warnings.get(0).contains(DATABASE_TMP.toString()), warnings::toString);
         assertEquals(List.of(), SortFiles.deleteLeftovers(files, DATABASE_TMP));
         assertFalse(files.exists(first) || files.exists(second));
     }

@@ -11,7 +11,10 @@ record Destination(String uri, Map<String, String> storeOptions, String manifest
         return (uri + "/" + table + stores).replace("'", "''");
     }
 
-    /** Returns the connection properties that define the stores. The demo runs only its own SQL. */
+    /**
+     * Returns the connection properties that define the stores. Allowing all locations is safe because the demo runs
+     * only its own SQL.
+     */
     Properties properties() {
         Properties properties = new Properties();
         properties.setProperty("allowed_locations", "*");

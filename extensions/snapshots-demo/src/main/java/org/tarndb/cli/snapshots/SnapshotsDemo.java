@@ -125,7 +125,7 @@ public final class SnapshotsDemo extends BaseCommand {
         checker.checkNoNewStagedManifests(stagedBefore);
     }
 
-    /** Crashes the child during a publication. Its version must be visible exactly if the child had claimed it. */
+    /** Crashes the child during a publication. Its version must be visible if and only if the child had claimed it. */
     private void crash(KillPoint point, Publisher survivor, PublisherProcess child, SnapshotChecker checker)
             throws SQLException, IOException, InterruptedException {
         child.publishAndCrash(++batch, point);

@@ -38,7 +38,9 @@ public final class IcebergPredicates {
         for (ColumnPredicate predicate : predicates) {
             for (FileColumn column : columns) {
                 NestedField field = current.findField(column.fieldId());
-                if (column.fieldId() == predicate.fieldId() && field != null && isSame(field, column)) {
+                if (column.fieldId() == predicate.fieldId()
+                        && field != null
+                        && hasSameTypeAndNullability(field, column)) {
                     all = Expressions.and(all, of(predicate, column, field.name()));
                 }
             }
@@ -50,7 +52,7 @@ public final class IcebergPredicates {
      * Returns false if the type or nullability has changed. For example, IS NULL on a column that is now required would
      * prune every file.
      */
-    private static boolean isSame(NestedField field, FileColumn column) {
+    private static boolean hasSameTypeAndNullability(NestedField field, FileColumn column) {
         return field.isRequired() == column.isRequired() && field.type().equals(IcebergSchemas.type(column));
     }
 

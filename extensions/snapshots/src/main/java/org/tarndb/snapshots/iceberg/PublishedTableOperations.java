@@ -90,8 +90,8 @@ public final class PublishedTableOperations implements TableOperations {
         }
     }
 
-    private TarnException missingMetadata(TarnException last, TarnException first) {
-        last.addSuppressed(first);
+    private TarnException missingMetadata(TarnException last, TarnException previous) {
+        last.addSuppressed(previous);
         return last.wrap(ErrorCode.SNAPSHOT_CORRUPTED, "latest table metadata is missing: " + last.primaryMessage());
     }
 

@@ -93,8 +93,8 @@ public final class SnapshotManifests {
     }
 
     /**
-     * Returns the executor for reading manifests. Iceberg polls its worker pool every 10 ms, which would dominate a
-     * small run, so a few manifests are read in the calling thread.
+     * Returns the executor for reading manifests. Iceberg polls its worker pool every 10 ms, which would dominate the
+     * time to publish a small change, so short lists are read in the calling thread.
      */
     public static ExecutorService executorFor(List<ManifestFile> manifests) {
         return manifests.size() <= MAX_DIRECT_MANIFESTS ? new DirectExecutor() : ThreadPools.getWorkerPool();

@@ -20,14 +20,14 @@ public final class Partitioner {
     private final FileRow row;
     private final PartitionKey key;
     /** Indexed by partition field; null if the field needs no underflow check. */
-    private final @Nullable TruncateCheck[] truncated;
+    private final @Nullable TruncateCheck[] truncateChecks;
 
     public Partitioner(PartitionSpec spec, FileSchema schema) {
         Schema iceberg = IcebergSchemas.of(schema);
         this.spec = spec;
         this.row = new FileRow(schema.columns().toArray(new FileColumn[0]));
         this.key = new PartitionKey(spec, iceberg);
-        this.truncated = spec.fields().stream()
+        this.truncateChecks = spec.fields().stream()
                 .map(field -> TruncateCheck.of(field, schema))
                 .toArray(TruncateCheck[]::new);
     }
@@ -45,10 +45,10 @@ public final class Partitioner {
     public PartitionKey of(@Nullable Object[] values) {
         row.values = values;
         key.partition(row);
-        for (int i = 0; i < truncated.length; i++) {
-            TruncateCheck number = truncated[i];
-            if (number != null) {
-                number.check(values, key.get(i, Object.class));
+        for (int i = 0; i < truncateChecks.length; i++) {
+            TruncateCheck truncateCheck = truncateChecks[i];
+            if (truncateCheck != null) {
+                truncateCheck.check(values, key.get(i, Object.class));
             }
         }
         return key;

@@ -87,7 +87,7 @@ final class ManifestWriter {
                 .isPresent();
         if (!exists && rows.latestVersion(draft.table()) < draft.version()) {
             throw ProtocolErrors.replaced(draft);
-        } // otherwise a missing predecessor has expired, and the caller reports a conflict
+        } // If the version is already taken, a missing predecessor has merely expired. The caller reports a conflict.
     }
 
     /** Writes the manifests to staging paths (W1). */

@@ -58,20 +58,20 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
 
     /** Returns whether this version or a later one exists under any naming scheme. */
     private static boolean isTaken(ManifestDraft draft) {
-        if (isReached(draft)) {
+        if (hasSameOrLaterVersion(draft)) {
             return true;
         }
         ManifestLocation predecessor = draft.predecessor();
         if (predecessor == null || exists(draft.table(), predecessor)) {
             return false;
         }
-        if (isReached(draft)) {
+        if (hasSameOrLaterVersion(draft)) {
             return true; // concurrent writers advanced the table and expired the predecessor
         }
         throw ProtocolErrors.replaced(draft);
     }
 
-    private static boolean isReached(ManifestDraft draft) {
+    private static boolean hasSameOrLaterVersion(ManifestDraft draft) {
         SortedSet<Long> versions = ManifestObjects.versions(draft.table());
         return !versions.isEmpty() && versions.last() >= draft.version();
     }
@@ -102,7 +102,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
             return new PutResult.Committed(
                     List.of(ManifestObjects.location(draft.version(), path, draft.sha256(), object)));
         } catch (TarnException e) {
-            if (wasNotPut(e)) {
+            if (isDefiniteFailure(e)) {
                 throw e;
             }
             return new PutResult.Undecided(e);
@@ -110,7 +110,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
     }
 
     /** Returns whether the put definitely failed. OBJECT_NOT_IN_STATE means that the key cannot hold an object. */
-    private static boolean wasNotPut(TarnException e) {
+    private static boolean isDefiniteFailure(TarnException e) {
         return e.code() == ErrorCode.OBJECT_NOT_IN_STATE || e.getCause() instanceof NotWrittenException;
     }
 

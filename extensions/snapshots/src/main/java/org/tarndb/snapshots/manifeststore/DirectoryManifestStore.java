@@ -94,7 +94,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         return lock.withLock(() -> {
             applyIntent();
             for (ManifestClaim claim : claims) {
-                if (!holds(claim)) {
+                if (!meetsPreconditions(claim)) {
                     return false;
                 }
             }
@@ -108,7 +108,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
         });
     }
 
-    private boolean holds(ManifestClaim claim) throws IOException {
+    private boolean meetsPreconditions(ManifestClaim claim) throws IOException {
         ManifestRow row = claim.row();
         if (get(row.base(), row.version()).isPresent()) {
             return false;

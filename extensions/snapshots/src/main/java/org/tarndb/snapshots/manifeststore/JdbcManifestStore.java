@@ -136,8 +136,8 @@ public final class JdbcManifestStore implements ExternalManifestStore {
     }
 
     /**
-     * Runs a write with the bases locked, creating missing lock rows. The loop terminates because lock rows are never
-     * deleted.
+     * Runs a write while holding the lock row of each table URI in {@code bases}, creating missing lock rows first. The
+     * loop terminates because lock rows are never deleted.
      */
     private boolean writeLocked(String operation, SortedSet<String> bases, SqlWork<Boolean> work) throws IOException {
         LockedWork locked = new LockedWork(table, bases, work);
@@ -250,7 +250,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         @Override
         public Boolean run(Connection connection) throws SQLException {
             for (ManifestClaim claim : claims) {
-                if (!holds(connection, claim) || !table.insert(connection, claim.row())) {
+                if (!meetsPreconditions(connection, claim) || !table.insert(connection, claim.row())) {
                     return false;
                 }
             }
@@ -258,7 +258,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         }
 
         /** Checks the predecessor condition. The insert itself detects a duplicate row. */
-        private boolean holds(Connection connection, ManifestClaim claim) throws SQLException {
+        private boolean meetsPreconditions(Connection connection, ManifestClaim claim) throws SQLException {
             if (!claim.followsLatest()) {
                 return true;
             }
@@ -308,7 +308,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
         }
     }
 
-    /** DriverConnections from a user-supplied data source, which is responsible for any pooling. */
+    /** Connections from a user-supplied data source, which is responsible for any pooling. */
     private record DataSourceConnections(DataSource dataSource) implements ConnectionSource {
         @Override
         public Connection acquire() throws SQLException {

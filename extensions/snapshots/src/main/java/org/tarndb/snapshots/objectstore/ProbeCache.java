@@ -9,8 +9,8 @@ import java.util.Map;
 import org.tarndb.storage.env.Env;
 
 /**
- * A one-hour cache of the stores that passed {@link PutIfAbsentProbe}. A probe takes five requests, which would be a
- * large share of a small run. Thread-safe.
+ * A one-hour cache of the stores that passed {@link PutIfAbsentProbe}. A probe takes several requests, which is
+ * expensive compared with publishing a small change. Thread-safe.
  */
 public final class ProbeCache {
     private record Store(URI location, Map<String, String> options) {}
@@ -37,7 +37,7 @@ public final class ProbeCache {
      */
     public void check(ObjectStore store, String prefix, Map<String, String> options) throws IOException {
         Store key = new Store(store.location(), Map.copyOf(options));
-        // Not a loading get: waiting for another caller's probe could not be canceled.
+        // Cache.get(key, loader) would wait for another caller's probe, and that wait cannot be canceled.
         if (passed.getIfPresent(key) == null) {
             PutIfAbsentProbe.check(store, prefix, env.entropy());
             passed.put(key, true);

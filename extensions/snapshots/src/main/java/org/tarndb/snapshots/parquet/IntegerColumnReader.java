@@ -40,9 +40,9 @@ public final class IntegerColumnReader implements AutoCloseable {
     private int count;
     /** The index of the current row in the page. */
     private int index = -1;
-    /** The file position of the page's first row. */
+    /** The row position in the file at which the current page starts. */
     private long pageStart;
-    /** The file position of the row group's first row. */
+    /** The row position in the file at which the current row group starts. */
     private long groupStart;
 
     private IntegerColumnReader(ParquetFile file, PrimitiveType field) {

@@ -32,9 +32,9 @@ public final class ParquetTableReader implements AutoCloseable {
     private final List<FileColumn> readColumns;
     private final ColumnPredicate[] predicates;
     private final MessageType fileColumns;
-    private final RowMaterializer slots;
+    private final RowMaterializer materializer;
     private @Nullable RecordReader<@Nullable Object[]> records;
-    /** The file position of the row group's first row. */
+    /** The row position in the file at which the current row group starts. */
     private long groupStart;
     /** The selected positions in the row group, or null if all rows are read. */
     private PrimitiveIterator.@Nullable OfLong positions;
@@ -51,13 +51,13 @@ public final class ParquetTableReader implements AutoCloseable {
             List<FileColumn> readColumns,
             List<ColumnPredicate> predicates,
             MessageType fileColumns,
-            RowMaterializer slots) {
+            RowMaterializer materializer) {
         this.file = file;
         this.width = width;
         this.readColumns = readColumns;
         this.predicates = predicates.toArray(ColumnPredicate[]::new);
         this.fileColumns = fileColumns;
-        this.slots = slots;
+        this.materializer = materializer;
     }
 
     /**
@@ -100,9 +100,9 @@ public final class ParquetTableReader implements AutoCloseable {
             }
         }
         MessageType fileColumns = file.projection(present.toArray(Type[]::new));
-        RowMaterializer slots = new RowMaterializer(
+        RowMaterializer materializer = new RowMaterializer(
                 readColumns.size(), fileColumns, presentColumns, Arrays.copyOf(slotIndexes, present.size()));
-        return new ParquetTableReader(file, width, readColumns, predicates, fileColumns, slots);
+        return new ParquetTableReader(file, width, readColumns, predicates, fileColumns, materializer);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class ParquetTableReader implements AutoCloseable {
                 ? null
                 : new ColumnIOFactory(file.footer().getFileMetaData().getCreatedBy())
                         .getColumnIO(fileColumns, fileColumns, true)
-                        .getRecordReader(pages, slots);
+                        .getRecordReader(pages, materializer);
         return true;
     }
 

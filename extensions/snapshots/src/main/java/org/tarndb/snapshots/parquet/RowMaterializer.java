@@ -71,7 +71,7 @@ final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
      * narrower type. Not thread-safe.
      */
     private static final class ValueConverter extends PrimitiveConverter {
-        private final RowMaterializer slots;
+        private final RowMaterializer materializer;
         private final int slot;
         private final FileColumn column;
         /** The decimal scale used in this file. */
@@ -79,8 +79,8 @@ final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
 
         private @Nullable Object[] dictionary = {};
 
-        ValueConverter(RowMaterializer slots, int slot, FileColumn column, PrimitiveType field) {
-            this.slots = slots;
+        ValueConverter(RowMaterializer materializer, int slot, FileColumn column, PrimitiveType field) {
+            this.materializer = materializer;
             this.slot = slot;
             this.column = column;
             this.scale = field.getLogicalTypeAnnotation() instanceof DecimalLogicalTypeAnnotation decimal
@@ -132,37 +132,37 @@ final class RowMaterializer extends RecordMaterializer<@Nullable Object[]> {
 
         @Override
         public void addValueFromDictionary(int id) {
-            slots.set(slot, dictionary[id]);
+            materializer.set(slot, dictionary[id]);
         }
 
         @Override
         public void addBoolean(boolean value) {
-            slots.set(slot, value);
+            materializer.set(slot, value);
         }
 
         @Override
         public void addInt(int value) {
-            slots.set(slot, convert(value));
+            materializer.set(slot, convert(value));
         }
 
         @Override
         public void addLong(long value) {
-            slots.set(slot, convert(value));
+            materializer.set(slot, convert(value));
         }
 
         @Override
         public void addFloat(float value) {
-            slots.set(slot, (double) value);
+            materializer.set(slot, (double) value);
         }
 
         @Override
         public void addDouble(double value) {
-            slots.set(slot, value);
+            materializer.set(slot, value);
         }
 
         @Override
         public void addBinary(Binary value) {
-            slots.set(slot, convert(value));
+            materializer.set(slot, convert(value));
         }
 
         private Object convert(long value) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ZstdCodec implements CompressionCodecFactory {
     private static final int LEVEL = 3;
     /** The input size of one compression step, which takes a few hundred microseconds. */
-    private static final int PART_BYTES = 1 << 16;
+    private static final int CHUNK_BYTES = 1 << 16;
 
     private final Runnable yieldPoint;
     private final List<Compressor> compressors = new ArrayList<>();
@@ -55,7 +55,7 @@ final class ZstdCodec implements CompressionCodecFactory {
         private final Page page = new Page();
         private byte[] compressed = {};
         private @Nullable ZstdCompressCtx context;
-        private @Nullable ChunkedCompressor parts;
+        private @Nullable ChunkedCompressor chunkedCompressor;
 
         Compressor(Runnable yieldPoint) {
             this.yieldPoint = yieldPoint;
@@ -70,9 +70,9 @@ final class ZstdCodec implements CompressionCodecFactory {
                 compressed = new byte[bound];
             }
             ZstdCompressCtx frame = context();
-            int length = page.size() <= PART_BYTES
+            int length = page.size() <= CHUNK_BYTES
                     ? frame.compressByteArray(compressed, 0, compressed.length, page.bytes(), 0, page.size())
-                    : parts().compress(frame, page, compressed, yieldPoint);
+                    : chunkedCompressor().compress(frame, page, compressed, yieldPoint);
             yieldPoint.run();
             return BytesInput.from(compressed, 0, length);
         }
@@ -87,11 +87,11 @@ final class ZstdCodec implements CompressionCodecFactory {
             return current;
         }
 
-        private ChunkedCompressor parts() {
-            ChunkedCompressor current = parts;
+        private ChunkedCompressor chunkedCompressor() {
+            ChunkedCompressor current = chunkedCompressor;
             if (current == null) {
                 current = new ChunkedCompressor();
-                parts = current;
+                chunkedCompressor = current;
             }
             return current;
         }
@@ -113,8 +113,8 @@ final class ZstdCodec implements CompressionCodecFactory {
 
     /** A streaming compressor for large pages that lets the thread yield between steps. */
     private static final class ChunkedCompressor {
-        private final ByteBuffer from = ByteBuffer.allocateDirect(PART_BYTES);
-        private final ByteBuffer to = ByteBuffer.allocateDirect(PART_BYTES);
+        private final ByteBuffer from = ByteBuffer.allocateDirect(CHUNK_BYTES);
+        private final ByteBuffer to = ByteBuffer.allocateDirect(CHUNK_BYTES);
         private int length;
 
         int compress(ZstdCompressCtx frame, Page page, byte[] compressed, Runnable yieldPoint) {
@@ -122,8 +122,8 @@ final class ZstdCodec implements CompressionCodecFactory {
             frame.setPledgedSrcSize(page.size());
             length = 0;
             int start = 0;
-            for (; page.size() - start > PART_BYTES; start += PART_BYTES) {
-                from.clear().put(page.bytes(), start, PART_BYTES).flip();
+            for (; page.size() - start > CHUNK_BYTES; start += CHUNK_BYTES) {
+                from.clear().put(page.bytes(), start, CHUNK_BYTES).flip();
                 while (from.hasRemaining()) {
                     step(frame, EndDirective.CONTINUE, compressed);
                 }

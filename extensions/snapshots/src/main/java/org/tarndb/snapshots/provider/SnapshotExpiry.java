@@ -187,11 +187,11 @@ final class SnapshotExpiry {
             retainedSnapshots.forEach(snapshot ->
                     SnapshotManifests.of(snapshot, io).forEach(manifest -> retained.put(manifest.path(), manifest)));
             for (Snapshot snapshot : expiredSnapshots) {
-                manifestsOf(snapshot).forEach(manifest -> expired.put(manifest.path(), manifest));
+                manifestsIfPresent(snapshot).forEach(manifest -> expired.put(manifest.path(), manifest));
             }
             expired.keySet().removeAll(retained.keySet());
             Set<String> files = new LinkedHashSet<>();
-            expired.values().forEach(manifest -> files.addAll(filesOf(manifest)));
+            expired.values().forEach(manifest -> files.addAll(filesIfPresent(manifest)));
             if (!files.isEmpty()) {
                 // A rewritten manifest may still reference these files.
                 retained.values().forEach(manifest -> files(manifest).forEach(files::remove));
@@ -201,7 +201,7 @@ final class SnapshotExpiry {
             return List.copyOf(files);
         }
 
-        private List<ManifestFile> manifestsOf(Snapshot snapshot) {
+        private List<ManifestFile> manifestsIfPresent(Snapshot snapshot) {
             try {
                 return SnapshotManifests.of(snapshot, io);
             } catch (NotFoundException e) {
@@ -209,7 +209,7 @@ final class SnapshotExpiry {
             }
         }
 
-        private List<String> filesOf(ManifestFile manifest) {
+        private List<String> filesIfPresent(ManifestFile manifest) {
             try {
                 return files(manifest);
             } catch (NotFoundException e) {

@@ -91,7 +91,8 @@ final class TableHandle implements AutoCloseable {
             check.check(new CheckedObjectStore(objects.get(), call.access())
                     .withCancellation(StoreCancellation.of(call.cancellation())));
             call.cancellation().throwIfCancelled();
-            // Opening a manifest store creates its tables, and reading through it completes unfinished commits.
+            // A read-only connection skips the manifest store, because opening it creates tables and reading through it
+            // completes unfinished commits.
             return new TableHandle(
                     call, tableLocation, objects, call.access().isReadOnly() ? null : stores.manifests(tableLocation));
         } catch (IOException e) {

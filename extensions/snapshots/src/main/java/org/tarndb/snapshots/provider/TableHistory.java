@@ -88,19 +88,20 @@ final class TableHistory {
     }
 
     /** Returns the selected version. Throws SNAPSHOT_NOT_FOUND if it does not exist. */
-    Entry choose(VersionSelector choice) {
-        return find(choice)
+    Entry choose(VersionSelector selector) {
+        return find(selector)
                 .orElseThrow(() -> new TarnException(
-                                ErrorCode.SNAPSHOT_NOT_FOUND, "table at \"" + table.uri() + "\" has no " + text(choice))
-                        .withDetail(describeAvailable(choice))
+                                ErrorCode.SNAPSHOT_NOT_FOUND,
+                                "table at \"" + table.uri() + "\" has no " + text(selector))
+                        .withDetail(describeAvailable(selector))
                         .withHint("Use SHOW SNAPSHOTS to list the versions."));
     }
 
-    private String describeAvailable(VersionSelector choice) {
+    private String describeAvailable(VersionSelector selector) {
         if (entries.isEmpty()) {
             return "The table has no versions.";
         }
-        if (choice instanceof VersionSelector.Number number) {
+        if (selector instanceof VersionSelector.Number number) {
             return "Tagging and expiry leave gaps in the version numbers. The nearest " + nearest(number.version())
                     + ".";
         }
@@ -121,24 +122,24 @@ final class TableHistory {
                 : "versions are " + nearest.get(0) + " and " + nearest.get(1);
     }
 
-    private Optional<Entry> find(VersionSelector choice) {
+    private Optional<Entry> find(VersionSelector selector) {
         Entry found = null;
         for (Entry entry : entries) {
-            if (matches(entry, choice)) {
+            if (matches(entry, selector)) {
                 found = entry;
             }
         }
         return Optional.ofNullable(found);
     }
 
-    private boolean matches(Entry entry, VersionSelector choice) {
-        if (choice instanceof VersionSelector.Number number) {
+    private boolean matches(Entry entry, VersionSelector selector) {
+        if (selector instanceof VersionSelector.Number number) {
             return entry.version() == number.version();
         }
-        if (choice instanceof VersionSelector.At at) {
+        if (selector instanceof VersionSelector.At at) {
             return !publishedAt(entry).isAfter(at.time());
         }
-        if (choice instanceof VersionSelector.Tag tag) {
+        if (selector instanceof VersionSelector.Tag tag) {
             SnapshotRef ref = metadata.refs().get(tag.name());
             return ref != null
                     && ref.isTag()
@@ -147,14 +148,14 @@ final class TableHistory {
         return true;
     }
 
-    private static String text(VersionSelector choice) {
-        if (choice instanceof VersionSelector.Number number) {
+    private static String text(VersionSelector selector) {
+        if (selector instanceof VersionSelector.Number number) {
             return "version " + number.version();
         }
-        if (choice instanceof VersionSelector.At at) {
+        if (selector instanceof VersionSelector.At at) {
             return "version published at or before " + at.time();
         }
-        return choice instanceof VersionSelector.Tag tag ? "tag \"" + tag.name() + "\"" : "version";
+        return selector instanceof VersionSelector.Tag tag ? "tag \"" + tag.name() + "\"" : "version";
     }
 
     private static Instant publishedAt(Entry entry) {

@@ -111,7 +111,9 @@ record TableLocation(
         return location.options().getOrDefault(MANIFEST_STORE, ManifestStores.NONE);
     }
 
-    /** Rejects all options of the stores themselves, because they choose servers and carry secrets. */
+    /**
+     * Rejects unknown options. Store options are not allowed in SQL because they select servers and contain secrets.
+     */
     private static void requireKnown(Set<String> options) {
         for (String option : new TreeSet<>(options)) {
             if (!OPTIONS.contains(option)) {

@@ -49,7 +49,7 @@ public final class PublicationScheduler implements PublicationService {
     /** Whether the supervisor thread has been started. Written under the commit latch. */
     private volatile boolean supervised;
 
-    /** Written under the commit latch. */
+    /** The most recently queued catalog. Written under the commit latch. */
     private volatile @Nullable Catalog lastCatalog;
 
     /** Catalogs awaiting the supervisor, queued so that even a short-lived publication is cleaned up. */

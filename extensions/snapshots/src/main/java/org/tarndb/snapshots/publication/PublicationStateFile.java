@@ -22,10 +22,10 @@ import org.tarndb.storage.format.SectionType;
  * format.
  */
 final class PublicationStateFile {
-    /** States that a snapshot contains the rows that a table had at {@code csn}. */
+    /** The fact that a table snapshot contains the rows that the table had at {@code csn}. */
     record Entry(String location, long tableId, long csn, long snapshotId) {}
 
-    private static final SectionType KIND = new SectionType("TARN-PUB", 1, "publication state");
+    private static final SectionType SECTION_TYPE = new SectionType("TARN-PUB", 1, "publication state");
 
     private final FileSystem files;
     private final Path directory;
@@ -68,7 +68,8 @@ final class PublicationStateFile {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
             byte[] body = new byte[Math.max(0, length - FileSection.OVERHEAD_BYTES)];
-            FileSection.body(FileSection.read(KIND, path, file, 0, length)).get(body);
+            FileSection.body(FileSection.read(SECTION_TYPE, path, file, 0, length))
+                    .get(body);
             ByteReader reader = new ByteReader(body, path.toString());
             for (int i = reader.getCount(); i > 0; i--) {
                 entries.add(new Entry(reader.getString(), reader.getVarint(), reader.getVarint(), reader.getVarint()));
@@ -90,7 +91,7 @@ final class PublicationStateFile {
                     .putVarint(entry.csn())
                     .putVarint(entry.snapshotId());
         }
-        byte[] section = FileSection.encode(KIND, writer.toBytes());
+        byte[] section = FileSection.encode(SECTION_TYPE, writer.toBytes());
         Path temporary = directory.resolve(path.getFileName() + ".tmp");
         if (files.exists(temporary)) {
             files.delete(temporary);

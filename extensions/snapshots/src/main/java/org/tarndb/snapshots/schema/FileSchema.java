@@ -123,13 +123,13 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
         private static final int FIRST = 8;
         private static final int IDS_PER_COLUMN = 4;
 
-        private static final int WIDE = 2;
+        private static final int FORMATTED_OFFSET = 2;
 
         private FieldIds() {}
 
         static int ofValue(int columnId, FileType type) {
             int id = Math.addExact(FIRST, Math.multiplyExact(columnId, IDS_PER_COLUMN));
-            return type == FileType.FORMATTED ? id + WIDE : id;
+            return type == FileType.FORMATTED ? id + FORMATTED_OFFSET : id;
         }
 
         static boolean belongToSameColumn(int id, int other) {

@@ -63,18 +63,18 @@ final class FileScanChanges implements Changes {
 
     private void compare(LiveFile file) {
         BitSet deleted = files.deletedPositions(file);
-        BitSet added = new BitSet();
+        BitSet newlyDeleted = new BitSet();
         try (ParquetTableReader reader = files.open(file.data(), columns, List.of(), columns)) {
             while (reader.next()) {
                 progress.countRow();
                 int position = Math.toIntExact(reader.position());
                 if (!deleted.get(position) && !markIfUnchanged(reader.row(), file)) {
-                    added.set(position);
+                    newlyDeleted.set(position);
                 }
             }
         }
-        toDelete += added.cardinality();
-        deletions.put(file.location(), added);
+        toDelete += newlyDeleted.cardinality();
+        deletions.put(file.location(), newlyDeleted);
     }
 
     private boolean markIfUnchanged(@Nullable Object[] published, LiveFile file) {

@@ -53,10 +53,10 @@ interface KeyCursor extends AutoCloseable {
         }
         ColumnPredicate.Range predicate = new ColumnPredicate.Range(
                 first.fieldId(), first(range.from(), codec), true, first(range.to(), codec), true);
-        Optional<KeyCursor> numbers = columns.size() > 1
+        Optional<KeyCursor> integerCursor = columns.size() > 1
                 ? Optional.empty()
                 : files.openIntegers(file.data(), first, predicate).map(reader -> new IntegerKeys(reader, codec));
-        return numbers.orElseGet(
+        return integerCursor.orElseGet(
                 () -> new RowKeys(files.open(file.data(), columns, List.of(predicate), columns), rows, progress));
     }
 

@@ -22,7 +22,7 @@ final class LayoutWriter {
         void forEach(BiConsumer<byte[], byte[]> action);
     }
 
-    private final SourceTable version;
+    private final SourceTable sourceTable;
     private final FileLayout layout;
     private final Partitioner partitioner;
     private final DataFileWriter files;
@@ -31,15 +31,15 @@ final class LayoutWriter {
 
     /** Creates a writer for an Iceberg table to which the layout has already been applied. */
     LayoutWriter(
-            SourceTable version,
+            SourceTable sourceTable,
             FileLayout layout,
             Table table,
             DataFileWriter files,
             SortOptions sorting,
             TableProgress progress) {
-        this.version = version;
+        this.sourceTable = sourceTable;
         this.layout = layout;
-        this.partitioner = new Partitioner(table.spec(), version.converter().schema());
+        this.partitioner = new Partitioner(table.spec(), sourceTable.converter().schema());
         this.files = files;
         this.sorting = sorting;
         this.progress = progress;
@@ -63,14 +63,14 @@ final class LayoutWriter {
         try (EntrySorter sorter = new EntrySorter(sorting, count, true)) {
             source.forEach((key, row) -> {
                 progress.countRow();
-                byte[] entry = keys.of(key, version.converter().convert(key, row));
+                byte[] entry = keys.of(key, sourceTable.converter().convert(key, row));
                 sorter.add(entry, 0, entry.length, key);
             });
             SortedEntries sorted = sorter.sort();
             progress.begin(PublishPhase.WRITING, count);
             while (sorted.next()) {
                 byte[] key = sorted.value();
-                byte[] row = key == null ? null : version.rows().get(key);
+                byte[] row = key == null ? null : sourceTable.rows().get(key);
                 if (key == null || row == null) {
                     throw TarnException.internal("sorted row is missing from the published version");
                 }
@@ -86,10 +86,10 @@ final class LayoutWriter {
 
     /** Writes one row. Rows must arrive in layout order. */
     void write(byte[] key, byte[] row) {
-        @Nullable Object[] values = version.converter().convert(key, row);
+        @Nullable Object[] values = sourceTable.converter().convert(key, row);
         if (layout.isPartitioned()) {
             files.setPartition(partitioner.of(values));
         }
-        files.write(version.converter().schema().columns(), values);
+        files.write(sourceTable.converter().schema().columns(), values);
     }
 }

@@ -135,15 +135,15 @@ final class SnapshotFiles {
     Optional<IntegerColumnReader> openIntegers(DataFile file, FileColumn column, ColumnPredicate.Range range) {
         Optional<IntegerColumnReader> reader =
                 IntegerColumnReader.open(file.location(), reader(file.location()), column, range);
-        reader.ifPresent(numbers -> check(numbers, file.recordCount()));
+        reader.ifPresent(columnReader -> check(columnReader, file.recordCount()));
         return reader;
     }
 
-    private static void check(IntegerColumnReader numbers, long rows) {
+    private static void check(IntegerColumnReader columnReader, long rows) {
         try {
-            numbers.checkRowCount(rows);
+            columnReader.checkRowCount(rows);
         } catch (TarnException e) {
-            numbers.close();
+            columnReader.close();
             throw e;
         }
     }

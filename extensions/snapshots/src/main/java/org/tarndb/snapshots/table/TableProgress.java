@@ -11,7 +11,7 @@ import org.tarndb.txn.snapshot.RunStatus;
 /** A progress reporter for one table that also checks for cancellation and yields the CPU. Not thread-safe. */
 final class TableProgress {
     private static final int ROWS_BETWEEN_REPORTS = 1024;
-    /** Corresponds to a few microseconds of work. */
+    /** Processing this many rows takes a few microseconds. */
     private static final int ROWS_BETWEEN_CHECKS = 16;
 
     private final long tableId;

@@ -42,7 +42,7 @@ final class TreeDiffChanges implements Changes {
     private final Partitioner partitioner;
     private final StructLikeSet changedPartitions;
     /** Set if ALTER TABLE made a deleted row undecodable, so that its partition is unknown. */
-    private boolean isAnyPartitionChanged;
+    private boolean hasUnknownPartition;
 
     private final SnapshotFiles files;
     private final TableProgress progress;
@@ -99,7 +99,7 @@ final class TreeDiffChanges implements Changes {
                 changedPartitions.add(partition.copy());
             }
         } else {
-            isAnyPartitionChanged = true;
+            hasUnknownPartition = true;
         }
     }
 
@@ -153,7 +153,7 @@ final class TreeDiffChanges implements Changes {
 
     private boolean mayHaveDeletions(LiveFile file) {
         return !layout.isPartitioned()
-                || isAnyPartitionChanged
+                || hasUnknownPartition
                 || changedPartitions.contains(file.data().partition());
     }
 

@@ -145,7 +145,7 @@ final class ProtocolModel {
                 scheduler.runAll();
                 scheduler.advance(AGE.plusHours(1).toNanos());
             }
-            checkEnd();
+            checkFinalState();
         } finally {
             scheduler.close();
         }
@@ -268,7 +268,7 @@ final class ProtocolModel {
         contents.set((int) version - 1, ids);
     }
 
-    private void checkEnd() throws IOException {
+    private void checkFinalState() throws IOException {
         checkInvariants();
         long latest = rows.getLatestVersion("t").orElseThrow().version();
         List<String> history = contents.get((int) latest - 1);
@@ -281,11 +281,11 @@ final class ProtocolModel {
         assertTrue(history.containsAll(published), () -> "lost: " + published + " in " + history);
         assertTrue(
                 Collections.disjoint(history, failed), () -> "failed commit is visible: " + failed + " in " + history);
-        checkNothingIsLeft();
+        checkNoStagingObjectsRemain();
     }
 
     /** Asserts that orphan collection removes all remaining staging objects. */
-    private void checkNothingIsLeft() throws IOException {
+    private void checkNoStagingObjectsRemain() throws IOException {
         ManifestTable table = new ManifestTable("t", objects, "t/", naming);
         ManifestLog log = new ExternalManifestLog(rows, () -> 1, (t, version, step, cause) -> {
             throw new AssertionError(step.toString(), cause);

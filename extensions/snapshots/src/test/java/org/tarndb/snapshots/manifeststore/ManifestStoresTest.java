@@ -99,7 +99,7 @@ class ManifestStoresTest {
         "jdbc:sqlite:/a/db, false",
         "directory:/a, false"
     })
-    void distinguishesRemoteFromLocalStores(String name, boolean isServer) {
-        assertEquals(isServer, ManifestStores.isRemote(name));
+    void distinguishesRemoteFromLocalStores(String name, boolean remote) {
+        assertEquals(remote, ManifestStores.isRemote(name));
     }
 }

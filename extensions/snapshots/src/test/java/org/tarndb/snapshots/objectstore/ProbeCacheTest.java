@@ -21,11 +21,11 @@ class ProbeCacheTest {
     private final Env system = Env.system();
     private final Env env =
             new Env(system.files(), clock, system.waits(), system.threads(), system.entropy(), system.processors());
-    private final ProbeCache stores = new ProbeCache(env);
+    private final ProbeCache probes = new ProbeCache(env);
 
     private boolean isProbed(String name) throws IOException {
         Path root = directory.resolve(name);
-        stores.check(new LocalObjectStore(env, root), "", Map.of());
+        probes.check(new LocalObjectStore(env, root), "", Map.of());
         return Files.deleteIfExists(root);
     }
 

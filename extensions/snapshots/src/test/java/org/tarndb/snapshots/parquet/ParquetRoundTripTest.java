@@ -285,8 +285,8 @@ class ParquetRoundTripTest {
     void integerReaderRequiresPlainRequiredColumn() throws IOException {
         FileSchema schema = FileSchema.of(numbers(SqlType.BIGINT));
         write(schema, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, "a"}));
-        assertTrue(opensAsNumbers(schema.columns().get(0)));
-        assertFalse(opensAsNumbers(schema.columns().get(1)), "text");
+        assertTrue(opensWithIntegerReader(schema.columns().get(0)));
+        assertFalse(opensWithIntegerReader(schema.columns().get(1)), "text");
         FileSchema twoKeys = FileSchema.of(new TableDef(
                 1,
                 new TableName("public", "t"),
@@ -302,11 +302,11 @@ class ParquetRoundTripTest {
             rows.add(new @Nullable Object[] {i / 500, i, i / 500});
         }
         write(twoKeys, rows);
-        assertFalse(opensAsNumbers(twoKeys.columns().get(0)), "written as a dictionary");
-        assertFalse(opensAsNumbers(twoKeys.columns().get(2)), "may be NULL");
+        assertFalse(opensWithIntegerReader(twoKeys.columns().get(0)), "written as a dictionary");
+        assertFalse(opensWithIntegerReader(twoKeys.columns().get(2)), "may be NULL");
     }
 
-    private boolean opensAsNumbers(FileColumn column) throws IOException {
+    private boolean opensWithIntegerReader(FileColumn column) throws IOException {
         Range all = new Range(column.fieldId(), null, false, null, false);
         Optional<IntegerColumnReader> reader = IntegerColumnReader.open("file", store.open("file"), column, all);
         reader.ifPresent(IntegerColumnReader::close);

@@ -223,14 +223,14 @@ class CorruptedObjectsSqlTest {
         } catch (SQLException e) {
             detected++;
             String message = String.valueOf(e.getMessage());
-            if (!"XX001".equals(e.getSQLState()) || !message.contains(name) || !isReadable(message)) {
+            if (!"XX001".equals(e.getSQLState()) || !message.contains(name) || !isWellFormattedMessage(message)) {
                 violations.add(context + " raised " + e.getSQLState() + " " + message);
             }
         }
     }
 
     /** Returns whether the message mentions the location at most once and contains no Java identity hash. */
-    private boolean isReadable(String message) {
+    private boolean isWellFormattedMessage(String message) {
         return message.split(Pattern.quote(directory.resolve("t").toString()), -1).length <= 2
                 && !message.matches("(?s).*@[0-9a-f]{5,}.*");
     }

@@ -106,7 +106,7 @@ class ExternalAccessSqlTest {
     }
 
     @Test
-    void needsOnlyTableDirectory() throws SQLException {
+    void allowingOnlyTableDirectoryIsSufficient() throws SQLException {
         try (SqlClient sql = allowing(allowed.resolve("new/a b%41"))) {
             for (String statement : statements(allowed + "/new/a b%41")) {
                 if (!statement.startsWith("CREATE PUBLICATION")) {
@@ -138,7 +138,7 @@ class ExternalAccessSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"t", "t/data", "t/metadata"})
-    void checksLinksAtEveryExecution(String moved) throws Exception {
+    void checksSymbolicLinksAtEveryExecution(String moved) throws Exception {
         String publish = "PUBLISH TABLE t TO '" + allowed + "/t'";
         owner.run(publish, "INSERT INTO t VALUES (3)");
         try (SqlClient sql = allowing(allowed);

@@ -110,7 +110,7 @@ class PublishedTablesSqlTest {
     }
 
     @Test
-    void lastTableOfPublicationKeepsItsSubdirectory() throws Exception {
+    void remainingTableKeepsSubdirectoryAfterOtherIsDropped() throws Exception {
         sql.run("CREATE TABLE other (g INT PRIMARY KEY)");
         sql.run("CREATE PUBLICATION p FOR TABLE t, other TO " + at("both")
                 + " EVERY INTERVAL '1' SECOND WITH (\"partition_by.other\" = 'g')");

@@ -27,7 +27,7 @@ public final class MemoryManifestStore implements ExternalManifestStore {
 
     @Override
     public synchronized boolean putIfNotExists(List<ManifestClaim> claims) {
-        if (!claims.stream().allMatch(this::holds)) {
+        if (!claims.stream().allMatch(this::meetsPreconditions)) {
             return false;
         }
         for (ManifestClaim claim : claims) {
@@ -36,7 +36,7 @@ public final class MemoryManifestStore implements ExternalManifestStore {
         return true;
     }
 
-    private boolean holds(ManifestClaim claim) {
+    private boolean meetsPreconditions(ManifestClaim claim) {
         ManifestRow row = claim.row();
         if (get(row.base(), row.version()).isPresent()) {
             return false;

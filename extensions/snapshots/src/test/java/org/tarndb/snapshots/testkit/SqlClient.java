@@ -47,7 +47,10 @@ public class SqlClient implements AutoCloseable {
         statement = connection.createStatement();
     }
 
-    /** Returns properties that define the manifest store "directory", and "faulty" for it with {@link FaultyStores}. */
+    /**
+     * Returns properties that define two manifest stores at {@code path}: "directory" accesses it directly, and
+     * "faulty" injects the faults of {@link FaultyStores}.
+     */
     public static Map<String, String> directoryStore(Path path) {
         return Map.of(
                 "manifest_store.directory", "directory:" + path, "manifest_store.faulty", "test:directory:" + path);
