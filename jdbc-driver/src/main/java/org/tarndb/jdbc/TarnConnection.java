@@ -599,7 +599,7 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
         return new BinaryLob(new byte[0]);
     }
 
-    // Unsupported features
+    // Arrays and unsupported features
 
     @Override
     public SQLXML createSQLXML() throws SQLException {

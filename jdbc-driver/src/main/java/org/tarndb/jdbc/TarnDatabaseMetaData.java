@@ -18,7 +18,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** The database's capabilities, and its schema objects as seen by the connection's transaction. */
 final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
-    /** The reserved words that are not reserved in SQL:2003. */
+    /** The keywords reported by {@link #getSQLKeywords()}, none of which is reserved in SQL:2003. */
     private static final String KEYWORDS = "CURRENT_CATALOG,CURRENT_SCHEMA,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
 
     private static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";

@@ -137,16 +137,16 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     public long[] executeLargeBatch() throws SQLException {
         requireOpen();
         requireNoQuery(prepared);
-        List<Parameters> sets = List.copyOf(batch);
+        List<Parameters> parameterSets = List.copyOf(batch);
         batch.clear();
         boolean ownTransaction =
-                sets.size() > 1 && prepared.kind() == StatementKind.DML && connection.commitsEachStatement();
-        return ownTransaction ? runAsTransaction(sets) : runAll(sets);
+                parameterSets.size() > 1 && prepared.kind() == StatementKind.DML && connection.commitsEachStatement();
+        return ownTransaction ? runAsTransaction(parameterSets) : runAll(parameterSets);
     }
 
-    private long[] runAsTransaction(List<Parameters> sets) throws SQLException {
+    private long[] runAsTransaction(List<Parameters> parameterSets) throws SQLException {
         try {
-            return connection.inOneTransaction(() -> runAll(sets));
+            return connection.inOneTransaction(() -> runAll(parameterSets));
         } catch (BatchUpdateException e) {
             throw e;
         } catch (SQLException e) {
@@ -155,12 +155,12 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
         }
     }
 
-    private long[] runAll(List<Parameters> sets) throws SQLException {
-        long[] counts = new long[sets.size()];
+    private long[] runAll(List<Parameters> parameterSets) throws SQLException {
+        long[] counts = new long[parameterSets.size()];
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
-                executePrepared(prepared, sets.get(i));
+                executePrepared(prepared, parameterSets.get(i));
                 counts[i] = getLargeUpdateCount();
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts);

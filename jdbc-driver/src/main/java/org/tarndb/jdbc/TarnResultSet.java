@@ -74,7 +74,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     /**
      * Creates a result set.
      *
-     * @param statement the owning statement, or null for a metadata result
+     * @param statement the owning statement, or null if there is none
      * @param maxRows the row limit, or 0 for none
      * @param cancellation the token of the execution that produced the rows
      */
@@ -96,7 +96,9 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         this.cancellation = cancellation;
     }
 
-    /** Creates a forward-only result set for metadata, which belongs to no statement. */
+    /**
+     * Creates a forward-only result set without an owning statement, for metadata, generated keys or array elements.
+     */
     TarnResultSet(TarnConnection connection, Rows rows) {
         this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 0, false, Cancellation.never());
     }

@@ -90,7 +90,10 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     // Execution
 
-    /** Discards any earlier cancel and generated keys. Each execute method calls this first, so no later cancel is lost. */
+    /**
+     * Clears the generated keys and any earlier cancel request. Each execute method calls this first, so that a cancel
+     * request made during planning is not lost.
+     */
     protected final void startExecution() {
         keyColumns = null;
         keys = List.of();
@@ -215,7 +218,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         PreparedSql prepared = prepare(sql, requested);
         requireNoQuery(prepared);
         executePrepared(prepared, NO_PARAMETERS);
-        return Math.max(0, updateCount); // A script can start with a query.
+        return Math.max(0, updateCount); // The count is -1 if a script starts with a query.
     }
 
     @Override

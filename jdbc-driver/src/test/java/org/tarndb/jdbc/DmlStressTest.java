@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs a job queue and upserts on real threads and files, so that statements also meet unconfirmed commits. */
+/** Runs a job queue and upserts on real threads and files, so that statements also encounter unconfirmed commits. */
 class DmlStressTest {
     private static final int WORKERS = 4;
 

@@ -70,7 +70,7 @@ class QueryPlanningTest {
     }
 
     /** Returns a query with 30 common table expressions, each of which reads the previous one twice. */
-    private static String doublingTables(String option) {
+    private static String doublingCteQuery(String option) {
         return "WITH c0 AS (SELECT id FROM t), "
                 + repeat(
                         30,
@@ -127,7 +127,7 @@ class QueryPlanningTest {
     }
 
     @Test
-    void followsViewThatGainsOrLosesLockingClause() throws SQLException {
+    void replansWhenViewGainsOrLosesLockingClause() throws SQLException {
         Sql.run(connection, "CREATE VIEW v AS SELECT id FROM t");
         try (PreparedStatement query = connection.prepareStatement("SELECT count(*) FROM v")) {
             for (String clause : List.of("FOR UPDATE", "", "FOR SHARE")) {
@@ -158,7 +158,7 @@ class QueryPlanningTest {
     }
 
     @Test
-    void searchesForArrayParameter() throws SQLException {
+    void bindsArrayParameterOfAny() throws SQLException {
         assertEquals(
                 List.of("a", "c"),
                 column(
@@ -188,7 +188,7 @@ class QueryPlanningTest {
 
     @Test
     void plansLargeStatements() throws SQLException {
-        assertEquals(List.of(3L), column(doublingTables("")));
+        assertEquals(List.of(3L), column(doublingCteQuery("")));
         assertEquals(
                 3000,
                 column("SELECT count(*) FROM t GROUP BY GROUPING SETS (" + repeat(1000, ", ", i -> "id + " + i) + ")")
@@ -227,7 +227,7 @@ class QueryPlanningTest {
     @Test
     void rejectsExcessiveComplexity() {
         assertFails("54001", "SELECT " + repeat(1000, " || ", i -> "s") + " FROM t");
-        assertFails("54001", doublingTables("NOT MATERIALIZED"));
+        assertFails("54001", doublingCteQuery("NOT MATERIALIZED"));
         assertFails("54001", "SELECT 1 FROM t GROUP BY CUBE (" + repeat(40, ", ", i -> "id + " + i) + ")");
         assertFails("54001", "SELECT 1 FROM " + repeat(2000, ", ", i -> "t t" + i));
         assertFails("54001", "SELECT " + "(".repeat(40) + "true" + " BETWEEN false AND true)".repeat(40));

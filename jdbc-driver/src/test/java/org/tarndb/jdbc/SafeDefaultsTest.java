@@ -55,7 +55,7 @@ class SafeDefaultsTest {
             backUp(connection, "alias/b");
         }
         assertTrue(Files.exists(inside.resolve("a")) && Files.exists(inside.resolve("b")));
-        Files.delete(outside); // Fails unless it is empty.
+        Files.delete(outside); // Fails if a backup wrote to this directory.
     }
 
     @Test
@@ -84,7 +84,7 @@ class SafeDefaultsTest {
     }
 
     @Test
-    void sqlCannotLiftReadOnlyConnection() throws SQLException {
+    void sqlCannotMakeReadOnlyConnectionWritable() throws SQLException {
         try (Connection connection = connect("mem:;read_only=true;allowed_locations=*")) {
             Sql.run(connection, "SET transaction_read_only = DEFAULT");
             for (String sql : List.of(
@@ -109,7 +109,7 @@ class SafeDefaultsTest {
                     .toString()
                     .contains("does not exist"));
         }
-        Files.delete(empty); // Fails unless it is empty.
+        Files.delete(empty); // Fails if a connection attempt created files.
         for (String address : List.of(directory.toString(), "mem:created_once")) {
             connect(address).close();
             try (Connection connection = connect(address + ";create=false")) {

@@ -117,14 +117,14 @@ class StatementResultsTest {
     }
 
     @Test
-    void reportsPositionInWholeText() {
+    void reportsErrorPositionRelativeToScript() {
         assertTrue(assertState("42703", () -> statement.execute("SELECT 1;\nSELECT 2; SELECT x"))
                 .toString()
                 .contains("line 2, column 18"));
     }
 
     @Test
-    void leavesClientTransactionOpen() throws SQLException {
+    void scriptLeavesManualTransactionOpen() throws SQLException {
         connection.setAutoCommit(false);
         statement.execute("INSERT INTO t DEFAULT VALUES; INSERT INTO t DEFAULT VALUES");
         connection.rollback();

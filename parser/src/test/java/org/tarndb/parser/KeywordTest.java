@@ -104,7 +104,7 @@ class KeywordTest {
         for (String template : TEMPLATES) {
             String expected = Trees.format(PARSER.parse(template)).replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
             String sql = template.replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));
-            // These two are statements of their own.
+            // SHOW TABLES and SHOW INDEXES list catalog objects instead of showing a variable.
             if (!sql.equals("SHOW tables") && !sql.equals("SHOW indexes")) {
                 assertEquals(expected, Trees.format(PARSER.parse(sql)), sql);
             }

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.parser.testkit.Trees;
 
-/** Tests operator precedence, which follows the SQL standard and otherwise PostgreSQL. */
+/** Tests operator precedence, which follows PostgreSQL. */
 class PrecedenceTest {
 
     private static final SqlParser PARSER = new SqlParser();

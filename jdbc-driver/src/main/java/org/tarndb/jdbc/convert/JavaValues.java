@@ -87,7 +87,7 @@ public final class JavaValues {
             return new SqlValue(SqlType.UUID, value);
         }
         SqlValue temporal = ofTemporal(value);
-        return temporal != null ? temporal : ofTextOrBinary(value);
+        return temporal != null ? temporal : ofTextBinaryOrArray(value);
     }
 
     private static SqlValue ofNumber(Number number) throws SQLException {
@@ -180,7 +180,10 @@ public final class JavaValues {
         return new SqlValue(SqlType.TIME, time.toNanoOfDay() / NANOS_PER_MICRO);
     }
 
-    /** Converts a date and time, truncating to microseconds. The first and last day stand for the infinities. */
+    /**
+     * Converts a date and time, truncating to microseconds. {@link LocalDate#MIN} and {@link LocalDate#MAX} map to
+     * negative and positive infinity.
+     */
     private static long toMicros(LocalDateTime dateTime, ZoneOffset offset) {
         if (LegacyDates.isInfinite(dateTime.toLocalDate())) {
             return dateTime.getYear() < 0 ? DateTimes.NEGATIVE_INFINITY : DateTimes.INFINITY;
@@ -214,7 +217,7 @@ public final class JavaValues {
         }
     }
 
-    private static SqlValue ofTextOrBinary(Object value) throws SQLException {
+    private static SqlValue ofTextBinaryOrArray(Object value) throws SQLException {
         if (value instanceof byte[] bytes) {
             return new SqlValue(SqlType.BYTEA, bytes.clone());
         }

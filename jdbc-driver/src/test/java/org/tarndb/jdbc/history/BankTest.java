@@ -58,7 +58,7 @@ class BankTest {
         int from = random.nextInt(ACCOUNTS);
         int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
         int amount = 1 + random.nextInt(60);
-        boolean moved = switch (random.nextInt(8)) {
+        boolean shouldCommit = switch (random.nextInt(8)) {
             case 0 -> {
                 checkInOneStatement(connection);
                 yield true;
@@ -69,7 +69,7 @@ class BankTest {
                 }
                 yield true;
             }
-            case 2 -> reopen(connection, from, to);
+            case 2 -> recreateAccount(connection, from, to);
             case 5 -> transferUnguarded(connection, from, to, amount);
             case 3, 4 ->
                 snapshotIsolation
@@ -77,7 +77,7 @@ class BankTest {
                         : transfer(connection, from, to, amount);
             default -> transfer(connection, from, to, amount);
         };
-        if (moved) {
+        if (shouldCommit) {
             connection.commit();
         } else {
             connection.rollback();
@@ -143,7 +143,7 @@ class BankTest {
     }
 
     /** Moves an account's whole balance to another account, then deletes and reinserts its row. */
-    private static boolean reopen(Connection connection, int from, int to) throws SQLException {
+    private static boolean recreateAccount(Connection connection, int from, int to) throws SQLException {
         long balance = Sql.number(connection, READ, from);
         return Sql.update(connection, "DELETE FROM accounts WHERE id = ? AND balance = ?", from, balance) == 1
                 && Sql.update(connection, "UPDATE accounts SET balance = balance + ? WHERE id = ?", balance, to) == 1

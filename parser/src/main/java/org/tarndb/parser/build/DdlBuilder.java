@@ -42,9 +42,9 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for the statements that create, rename and drop schema objects. */
 final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
-    /** A B-tree answers every query that a hash index does. */
+    /** The accepted index methods. Both create a B-tree, which answers every query that a hash index does. */
     private static final Set<String> INDEX_METHODS = Set.of("btree", "hash");
-    /** The operator classes that order values as Tarn does, which compares strings by code point. */
+    /** The operator classes that match Tarn's sort order. Tarn compares strings by code point. */
     private static final Pattern OPERATOR_CLASSES =
             Pattern.compile("((text|varchar|bpchar)(_pattern)?|int[248]|bool|uuid|date|timestamp(tz)?|numeric)_ops");
 
@@ -86,7 +86,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         }
     }
 
-    /** Omits the options that only tune PostgreSQL's storage. */
+    /** Builds an option list without the options that only tune PostgreSQL's storage. */
     List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
         return builders.statements.options(context).stream()
                 .filter(option -> !option.name().text().matches("fillfactor|deduplicate_items|autovacuum_.*"))

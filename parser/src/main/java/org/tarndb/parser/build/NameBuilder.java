@@ -68,7 +68,10 @@ final class NameBuilder {
                 : withoutCatalogSchema(new QualifiedName(identifiers(context.identifier()), source.position(context)));
     }
 
-    /** Removes {@code pg_catalog}, which holds all built-in objects. A keyword then needs quotes to stay a name. */
+    /**
+     * Removes a {@code pg_catalog} qualifier. If the remaining name is a keyword, it is marked as quoted so that its
+     * printed form parses as a name.
+     */
     static QualifiedName withoutCatalogSchema(QualifiedName name) {
         if (name.parts().size() != 2 || !name.parts().get(0).text().equals("pg_catalog")) {
             return name;

@@ -99,7 +99,7 @@ final class OperatorChain {
         Expression argument =
                 climb(prefixed(operand, child + 1), negation ? Precedence.NOT : Precedence.ofPrefix(symbol));
         prefixDepth--;
-        // Folding the sign makes the smallest integer a literal of its own type.
+        // Fold the sign into the literal, so that -2147483648 is an INTEGER and not a negated BIGINT.
         if (symbol.equals("-") && argument instanceof Literal.ExactNumber number) {
             return new Literal.ExactNumber(number.value().negate(), number.integer(), position);
         }

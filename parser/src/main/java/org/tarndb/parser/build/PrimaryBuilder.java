@@ -120,7 +120,10 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
                 source.position(context));
     }
 
-    /** Builds a cast. There is no type {@code regclass}: a function of that name checks a relation name. */
+    /**
+     * Builds a cast. Tarn has no {@code regclass} type, so that cast becomes a call to the {@code regclass} function,
+     * which checks a relation name.
+     */
     static Expression cast(Expression operand, TypeName type, Position position) {
         return type.name().toString().equals("regclass") && !type.array()
                 ? CallBuilder.call("regclass", position, operand)

@@ -32,8 +32,8 @@ final class QuotedText {
     private String decode() {
         switch (text.charAt(0)) {
             case '$' -> {
-                int tag = text.indexOf('$', 1) + 1;
-                value.append(text, tag, text.length() - tag);
+                int tagLength = text.indexOf('$', 1) + 1;
+                value.append(text, tagLength, text.length() - tagLength);
             }
             case 'E', 'e' -> readSegments(1, true);
             case 'N', 'n' -> readSegments(1, false);

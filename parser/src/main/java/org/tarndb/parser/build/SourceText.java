@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
 
-/** The text being parsed. It maps tokens to positions . */
+/** The text being parsed. It maps tokens to positions. */
 public final class SourceText {
 
     /** The code point indexes of the characters that take two chars. ANTLR counts offsets in code points. */

@@ -77,7 +77,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         return context.getChild(0).accept(this);
     }
 
-    /** Handles the statements that have no method in this class. */
+    /** Delegates statements that have no visitor method in this class to {@link DdlBuilder}. */
     @Override
     public Statement visitChildren(RuleNode node) {
         return node.accept(builders.ddl);

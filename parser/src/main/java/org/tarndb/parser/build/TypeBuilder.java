@@ -81,8 +81,8 @@ final class TypeBuilder {
         List<Integer> modifiers = modifiers(context.typeArguments());
         if (context.functionName() == null) {
             String name = keywordName(context);
-            boolean single = defaultLength && name.equals("bpchar") && modifiers.isEmpty();
-            return builtin(name, single ? List.of(1) : modifiers, null, position);
+            boolean impliesLengthOne = defaultLength && name.equals("bpchar") && modifiers.isEmpty();
+            return builtin(name, impliesLengthOne ? List.of(1) : modifiers, null, position);
         }
         QualifiedName name = names.function(context.functionName());
         String internal = name.last().quoted() ? null : INTERNAL_NAMES.get(name.toString());

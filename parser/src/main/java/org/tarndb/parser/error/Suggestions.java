@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Spelling suggestions for keywords and type names. */
+/** Spelling suggestions for keywords and for the names of types, functions and settings. */
 public final class Suggestions {
 
     private static final int MIN_LENGTH = 4;

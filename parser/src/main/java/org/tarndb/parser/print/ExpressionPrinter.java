@@ -249,7 +249,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         return call(node);
     }
 
-    /** Prints ROW for a single value, which would otherwise parse as a parenthesized expression. */
+    /** Prints ROW for fewer than two values, where parentheses alone would not parse as a row. */
     @Override
     public SqlBuffer visitRowConstructor(RowConstructor node) {
         return out.add(node.values().size() < 2 ? "ROW(" : "(")

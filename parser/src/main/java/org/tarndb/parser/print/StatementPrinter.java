@@ -312,7 +312,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         if (action instanceof AlterTableAction.SetOptions set) {
             return options("SET ", set.options());
         }
-        return rename(action);
+        return renameOrAlterColumn(action);
     }
 
     @Override
@@ -608,7 +608,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         }
     }
 
-    private SqlBuffer rename(AlterTableAction action) {
+    private SqlBuffer renameOrAlterColumn(AlterTableAction action) {
 
         if (action instanceof AlterTableAction.RenameConstraint rename) {
             return out.add("RENAME CONSTRAINT ")

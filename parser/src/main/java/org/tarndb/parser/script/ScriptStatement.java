@@ -18,7 +18,7 @@ public record ScriptStatement(String text, Position start) {
         return new Position(start.line() + line - 1, scriptColumn, start.offset() + offset);
     }
 
-    /** Returns the number of {@code ?} markers. */
+    /** Returns the number of {@code ?} tokens, including any that are JSON operators rather than parameters. */
     public int parameterCount() {
         return text.indexOf('?') < 0
                 ? 0

@@ -12,7 +12,7 @@ public enum TokenClass {
     STRING,
     /** A numeric literal. */
     NUMBER,
-    /** A {@code ?} parameter marker. */
+    /** A {@code ?} or {@code $n} parameter marker. */
     PARAMETER,
     /** An operator or punctuation. */
     SYMBOL,

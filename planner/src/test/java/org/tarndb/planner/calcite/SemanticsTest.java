@@ -15,7 +15,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** Tests SQL semantics on which Calcite or other engines deviate from the standard (ISO/IEC 9075-2). */
+/** Tests query semantics on which SQL engines differ. The expected results follow PostgreSQL and ISO/IEC 9075-2. */
 class SemanticsTest {
     private final PlannerFixture tarn = new PlannerFixture();
 
@@ -126,7 +126,7 @@ class SemanticsTest {
     }
 
     @Test
-    void timestampsKeepMicrosecondsAndZones() {
+    void timestampsKeepMicrosecondsAndApplyOffsets() {
         assertEquals("[[1577836800123456]]", tarn.text("SELECT TIMESTAMP '2020-01-01 00:00:00.123456'"));
         assertEquals("[[1577829600000000]]", tarn.text("SELECT TIMESTAMP WITH TIME ZONE '2020-01-01 00:00:00+02:00'"));
         assertEquals(

@@ -118,7 +118,10 @@ class FunctionContractTest {
                         .toList());
     }
 
-    /** Returns the scalar overloads, except for those that need a statement. */
+    /**
+     * Returns the immutable scalar overloads, and the stable ones with several parameters. The others may need a
+     * running statement.
+     */
     private static List<Signature> signatures() {
         List<Signature> signatures = new ArrayList<>();
         for (FunctionLibrary library : FunctionRegistry.LIBRARIES) {

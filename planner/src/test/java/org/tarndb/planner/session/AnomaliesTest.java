@@ -14,7 +14,7 @@ import org.tarndb.storage.testkit.Call;
 /**
  * Tests which anomalies each isolation level allows. The schedules come from M. Kleppmann's Hermitage
  * (github.com/ept/hermitage) and the anomaly names from A. Adya, "Weak Consistency" (MIT, 1999). The expectations for
- * snapshot isolation follow H. Berenson et al., "a Critique of ANSI SQL Isolation Levels" (SIGMOD 1995).
+ * snapshot isolation follow H. Berenson et al., "A Critique of ANSI SQL Isolation Levels" (SIGMOD 1995).
  */
 class AnomaliesTest {
     /** The standard isolation levels, weakest first. */

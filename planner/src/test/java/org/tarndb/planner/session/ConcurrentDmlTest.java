@@ -93,7 +93,7 @@ class ConcurrentDmlTest {
 
     @ParameterizedTest
     @MethodSource("schedules")
-    void mergeChoosesClauseAgain(String level, String key, String end) {
+    void mergeReevaluatesMatchAfterWait(String level, String key, String end) {
         boolean moved = key.equals("id");
         race(
                 level,
@@ -165,7 +165,7 @@ class ConcurrentDmlTest {
     }
 
     @Test
-    void infersIndexOnlyAfterItsBuild() {
+    void onConflictInfersIndexOnlyAfterActivation() {
         String sql = "INSERT INTO t VALUES (9, 9, 3) ON CONFLICT (n) DO NOTHING";
         a.run("INSERT INTO t VALUES (2, 2, 2), (3, 3, 3)");
         c.run("CREATE UNIQUE INDEX u ON t (n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");

@@ -31,11 +31,11 @@ class DdlAfterRepairTest {
         COVERING("CREATE INDEX m ON t (100 / n) INCLUDE (n)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
         PREDICATE("CREATE INDEX m ON t (id) WHERE 100 / n > 1", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
         UNIQUE("CREATE UNIQUE INDEX m ON t (n)", "(1, 5), (2, 5)", ErrorCode.UNIQUE_VIOLATION),
-        UNIQUE_PART("CREATE UNIQUE INDEX m ON t (n) WHERE n < 9", "(1, 5), (2, 5)", ErrorCode.UNIQUE_VIOLATION),
+        UNIQUE_PARTIAL("CREATE UNIQUE INDEX m ON t (n) WHERE n < 9", "(1, 5), (2, 5)", ErrorCode.UNIQUE_VIOLATION),
         EQUAL_EXPRESSION("CREATE UNIQUE INDEX m ON t (n % 5)", "(1, 5), (2, 10)", ErrorCode.UNIQUE_VIOLATION),
         CONSTRAINT("ALTER TABLE t ADD CONSTRAINT m UNIQUE (n)", "(1, 5), (2, 5)", ErrorCode.UNIQUE_VIOLATION),
         CHECK("ALTER TABLE t ADD CONSTRAINT m CHECK (n < 9)", "(1, 5), (2, 10)", ErrorCode.CHECK_VIOLATION),
-        CHECK_WITHOUT_VALUE("ALTER TABLE t ADD CHECK (100 / n > 1)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
+        CHECK_EXPRESSION_ERROR("ALTER TABLE t ADD CHECK (100 / n > 1)", "(1, 5), (2, 0)", ErrorCode.DIVISION_BY_ZERO),
         REFERENCE(
                 "ALTER TABLE t ADD FOREIGN KEY (n) REFERENCES t (id)",
                 "(1, 1), (2, 5)",
@@ -59,7 +59,7 @@ class DdlAfterRepairTest {
         UPDATE("UPDATE t SET n = 2 WHERE id = 2"),
         MOVE("UPDATE t SET id = 3, n = 3 WHERE id = 2"),
         DELETE_AND_INSERT("DELETE FROM t WHERE id = 2", "INSERT INTO t VALUES (2, 2)"),
-        ALL_ANEW("TRUNCATE TABLE t", "INSERT INTO t VALUES (1, 1), (2, 2)");
+        TRUNCATE_AND_INSERT("TRUNCATE TABLE t", "INSERT INTO t VALUES (1, 1), (2, 2)");
 
         final List<String> statements;
 

@@ -63,7 +63,7 @@ class ParametersTest {
     }
 
     @Test
-    void reportsKindOfUntypedStatementAfterWith() {
+    void reportsDmlWithReturningAsQueryBeforeParametersAreTyped() {
         String sql = "WITH c AS (SELECT 1) DELETE FROM t WHERE id = ? + ? RETURNING id";
         assertEquals(StatementKind.QUERY, client.session().prepare(sql).kind());
     }

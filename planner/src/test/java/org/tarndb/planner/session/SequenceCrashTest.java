@@ -45,7 +45,7 @@ class SequenceCrashTest {
         }
     }
 
-    private static SimulatedFileSystem after(SimulatedFileSystem files, String... statements) {
+    private static SimulatedFileSystem runAndCrash(SimulatedFileSystem files, String... statements) {
         withDatabase(files, client -> Arrays.stream(statements).forEach(client::run));
         return files.crash(1);
     }
@@ -54,8 +54,11 @@ class SequenceCrashTest {
         return (Long) Objects.requireNonNull(client.value(sql));
     }
 
-    /** Draws values in every way, and records the highest one that a successful statement returned. */
-    private static void drawValues(Client client, AtomicLong highest) {
+    /**
+     * Advances the sequence through inserts, nextval and setval, and records the highest value that a successful
+     * statement returned.
+     */
+    private static void advanceSequence(Client client, AtomicLong highest) {
         for (String durability : List.of("sync", "off", "sync")) {
             client.run("SET transaction_durability = " + durability);
             client.run("INSERT INTO t (v) SELECT generate_series(1, 45)");
@@ -76,11 +79,11 @@ class SequenceCrashTest {
 
     @Test
     void neverReissuesValueAfterPowerFailureAtAnyFileChange() {
-        SimulatedFileSystem initial = after(
+        SimulatedFileSystem initial = runAndCrash(
                 new SimulatedFileSystem(),
                 "CREATE TABLE t (id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v int)");
         SimulatedFileSystem complete = initial.kill();
-        withDatabase(complete, client -> drawValues(client, new AtomicLong()));
+        withDatabase(complete, client -> advanceSequence(client, new AtomicLong()));
         assertTrue(complete.changes() > 60);
         for (long cut = 0; cut < complete.changes(); cut++) {
             SimulatedFileSystem files = initial.kill();
@@ -88,7 +91,7 @@ class SequenceCrashTest {
             String name = "power cut at change " + cut;
             files.cutPowerAt(cut);
             try {
-                withDatabase(files, client -> drawValues(client, highest));
+                withDatabase(files, client -> advanceSequence(client, highest));
             } catch (TarnException e) {
                 assertNotEquals(ErrorCode.INTERNAL_ERROR, e.code(), name);
             }
@@ -100,8 +103,8 @@ class SequenceCrashTest {
     }
 
     @Test
-    void syncsJournalOncePerBlock() {
-        withDatabase(after(new SimulatedFileSystem(), "CREATE SEQUENCE s"), client -> {
+    void syncsJournalOncePerBlockOfValues() {
+        withDatabase(runAndCrash(new SimulatedFileSystem(), "CREATE SEQUENCE s"), client -> {
             for (int i = 1; i <= 10_000; i++) {
                 assertEquals(i, number(client, "SELECT nextval('s')"));
             }
@@ -110,9 +113,9 @@ class SequenceCrashTest {
     }
 
     @Test
-    void keepsValuesDrawnByCreatingTransaction() {
+    void doesNotReissueValuesUsedByCreatingTransaction() {
         withDatabase(
-                after(
+                runAndCrash(
                         new SimulatedFileSystem(),
                         "BEGIN",
                         "CREATE SEQUENCE s",
@@ -125,14 +128,15 @@ class SequenceCrashTest {
     @Test
     void newSequenceDoesNotInheritPositionOfUncommittedOne() {
         SimulatedFileSystem files =
-                after(new SimulatedFileSystem(), "BEGIN", "CREATE SEQUENCE s", "SELECT nextval('s')");
+                runAndCrash(new SimulatedFileSystem(), "BEGIN", "CREATE SEQUENCE s", "SELECT nextval('s')");
         withDatabase(
-                after(files, "CREATE SEQUENCE s"), client -> assertEquals(1, number(client, "SELECT nextval('s')")));
+                runAndCrash(files, "CREATE SEQUENCE s"),
+                client -> assertEquals(1, number(client, "SELECT nextval('s')")));
     }
 
     @Test
     void replaysCatalogObjectsAndDropsTemporaryOnes() {
-        SimulatedFileSystem files = after(
+        SimulatedFileSystem files = runAndCrash(
                 new SimulatedFileSystem(),
                 "CREATE TEMP TABLE scratch (id serial, v text)",
                 "INSERT INTO scratch (v) VALUES ('unsaved'), ('unsaved')",
@@ -157,7 +161,7 @@ class SequenceCrashTest {
 
     @Test
     void fullDiskFailsOnlyTheStatement() {
-        SimulatedFileSystem files = after(new SimulatedFileSystem(), "CREATE TABLE t (id serial)");
+        SimulatedFileSystem files = runAndCrash(new SimulatedFileSystem(), "CREATE TABLE t (id serial)");
         withDatabase(files, client -> {
             client.run("SET autocommit = off");
             client.run("INSERT INTO t VALUES (0)");

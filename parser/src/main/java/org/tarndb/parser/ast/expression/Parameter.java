@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
 /**
- * A {@code ?} parameter marker.
+ * A {@code ?} or {@code $n} parameter marker.
  *
- * @param index the zero-based index among the statement's parameters, in textual order
+ * @param index the zero-based index: the textual position among the {@code ?} markers, or {@code n - 1} for {@code $n}
  */
 public record Parameter(int index, Position position) implements Expression {
 

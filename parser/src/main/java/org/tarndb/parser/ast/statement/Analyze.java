@@ -18,7 +18,7 @@ public record Analyze(List<Target> targets, Position position) implements Statem
         return visitor.visitAnalyze(this);
     }
 
-    /** A table and some of its columns. */
+    /** A table and an optional list of its columns. */
     public record Target(QualifiedName table, List<Identifier> columns, Position position) implements Node {
         public Target {
             columns = List.copyOf(columns);

@@ -5,7 +5,10 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code COMMENT ON}. For a column or constraint, {@code name} is its table and {@code member} its own name. */
+/**
+ * {@code COMMENT ON}. For a column or constraint, {@code name} is the table and {@code member} is the column or
+ * constraint.
+ */
 public record Comment(
         ObjectType type,
         QualifiedName name,

@@ -244,7 +244,7 @@ class AggregateTest {
                     .sorted()
                     .toList();
             Plan plan = Aggregate.of(input, twoKeys ? List.of(0, 1) : List.of(0), calls, 1);
-            // The model sums no values to 0.
+            // The model's sum is 0 where SUM returns NULL.
             List<Expr> columns = new ArrayList<>(Exprs.columns(plan.outputTypes(), 0));
             columns.add(new Coalesce(
                     List.of(columns.remove(columns.size() - 1), new Literal(SqlType.BIGINT, 0L)), SqlType.BIGINT));
