@@ -100,7 +100,12 @@ record PlannedStatement(
         for (SnapshotSource source : snapshotSources) {
             context.tableSnapshot(source); // Applies this session's external-access policy to a shared plan.
         }
-        return snapshotScans.stream().allMatch(scan -> scan.matches(context.tableSnapshot(scan.source())));
+        for (SnapshotScan scan : snapshotScans) {
+            if (!scan.matches(context.tableSnapshot(scan.source()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     record TableSize(TableDef table, long rows) {}
