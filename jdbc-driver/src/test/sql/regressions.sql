@@ -316,3 +316,9 @@ SET app.mode = 'undone'; SELECT 1 / 0;
 --> ERROR 22012
 SHOW app.mode;
 --> kept
+
+-- NULLIF compares an exact number with a real in double precision.
+SELECT pg_typeof(nullif(1, 2::real)), pg_typeof(nullif(1::real, 2)), pg_typeof(nullif(1.5, 2::real));
+--> double precision|real|double precision
+SELECT nullif(16777217, 16777216::real), nullif(0.1::real, 0.1), nullif(0.1::real, '0.1'), nullif(2, 2::real);
+--> 1.6777217E7|0.1|NULL|NULL

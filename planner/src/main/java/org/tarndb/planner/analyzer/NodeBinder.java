@@ -211,11 +211,22 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             return coercer.coerce(bound.get(0), target);
         }
         Expr call = context.call(context.resolve(function, bound, names), bound);
-        return function.equals("nullif") ? narrowNullIf(call, bound.get(0).type()) : call;
+        return function.equals("nullif") ? adjustNullIf(call, bound) : call;
     }
 
-    /** Restores the type of the first argument if PostgreSQL would have compared it without a conversion. */
-    private static Expr narrowNullIf(Expr call, SqlType first) {
+    /** Gives NULLIF the type that its first argument has as an operand of PostgreSQL's equality operator. */
+    private Expr adjustNullIf(Expr call, List<Expr> arguments) {
+        SqlType first = arguments.get(0).type();
+        if (call.type().kind() == TypeKind.REAL
+                && arguments.stream()
+                        .map(argument -> argument.type().kind())
+                        .anyMatch(kind -> kind.isInteger() || kind == TypeKind.DECIMAL)) {
+            // An exact number is compared with a real in double precision.
+            List<Expr> widened = arguments.stream()
+                    .<Expr>map(argument -> new CastExpr(argument, SqlType.DOUBLE))
+                    .toList();
+            call = context.call(context.resolve("nullif", widened, List.of()), widened);
+        }
         TypeKind common = call.type().kind();
         boolean comparable =
                 common.isInteger() || common.isDateTime() || first.kind().isApproximate();
