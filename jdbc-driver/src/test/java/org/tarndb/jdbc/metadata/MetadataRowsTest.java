@@ -149,11 +149,12 @@ class MetadataRowsTest {
     @Test
     void listsUniqueIndexesFirstAndOmitsUnfinishedOnes() {
         List<Map<String, @Nullable Object>> rows = read(MetadataRows.indexInfo(session, null, null, "orders", false));
+        // JDBC orders by NON_UNIQUE, then TYPE, so the clustered primary key comes first.
         assertEquals(
-                List.of("at_once", "at_once", "orders_pk", "orders_pk", "by_note"),
+                List.of("orders_pk", "orders_pk", "at_once", "at_once", "by_note"),
                 rows.stream().map(row -> row.get("INDEX_NAME")).toList());
         assertEquals(
-                List.of("at", "total", "line", "id", "note"),
+                List.of("line", "id", "at", "total", "note"),
                 rows.stream().map(row -> row.get("COLUMN_NAME")).toList());
         assertEquals(
                 List.of(1L, 2L, 1L, 2L, 1L),
