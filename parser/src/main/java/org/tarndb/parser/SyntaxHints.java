@@ -174,7 +174,7 @@ final class SyntaxHints {
             return null;
         }
         String text = tokens.get(index - 1).getText();
-        return prefix.acceptsInstead(withFollowing(Keywords.type(word), index))
+        return prefix.acceptsInsteadOfLastToken(withFollowing(Keywords.type(word), index))
                 ? "Did you mean " + word + " instead of " + text + "?"
                 : null;
     }
@@ -200,7 +200,7 @@ final class SyntaxHints {
     /** Returns whether parsing would continue past the error if the token at this index were an identifier. */
     private boolean fitsAsName(int tokenIndex) {
         List<Integer> types = withFollowing(TarnLexer.IDENTIFIER, tokenIndex + 1);
-        return tokenIndex == index ? prefix.accepts(types) : prefix.acceptsInstead(types);
+        return tokenIndex == index ? prefix.accepts(types) : prefix.acceptsInsteadOfLastToken(types);
     }
 
     private @Nullable String missingCommaHint() {

@@ -103,7 +103,7 @@ final class ViablePrefix {
     }
 
     /** Returns whether a token sequence may replace the last token of the prefix. */
-    boolean acceptsInstead(List<Integer> tokenTypes) {
+    boolean acceptsInsteadOfLastToken(List<Integer> tokenTypes) {
         return accepts(beforeLast, tokenTypes);
     }
 

@@ -272,7 +272,7 @@ class AlterTableTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})
     void buildSurvivesAddedAndDroppedColumns(int stepsBefore) {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         TableDef old = db.table();
         IndexBuild build = db.startBuild("I", true);
@@ -327,7 +327,7 @@ class AlterTableTest {
     /** The write set is large enough to be applied outside the commit latch, and uses a layout that the tip lacks. */
     @Test
     void largeTransactionAltersAndWritesDuringBuild() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10);
         db.startBuild("I", true);
         Transaction large = db.begin();
@@ -343,7 +343,7 @@ class AlterTableTest {
 
     @Test
     void dropColumnConflictsWithBuildOnThatColumn() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10);
         TableDef before = db.table();
         Transaction drop = db.begin();
@@ -365,7 +365,7 @@ class AlterTableTest {
     /** Widening needs no row rewrite, but the new index has encoded its keys with the old type. */
     @Test
     void typeChangeConflictsWithConcurrentlyBuiltIndex() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
         Transaction typeChange = db.begin();
         alter(typeChange, B_TO_BIGINT);
@@ -382,7 +382,7 @@ class AlterTableTest {
 
     @Test
     void droppingTheColumnCancelsTheBuild() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
         IndexBuild build = db.startBuild("I", false);
         commitAlteration(DROP_B_CASCADE);

@@ -72,7 +72,7 @@ class BuildControlTest {
 
     /** Closes the database without advancing time, reopens it and checks that the resumed build completes. */
     private void closeAndFinish(TestDatabase db, Map<Long, Object> rows) {
-        db.scheduler.holdStarted(name -> false);
+        db.scheduler.holdFutureActors(name -> false);
         Call<?> close = db.scheduler.actor("close").submit(db.database::close);
         db.scheduler.runUntilIdle();
         close.result();

@@ -58,7 +58,7 @@ final class BuildFixture implements AutoCloseable {
 
     BuildFixture(BuildOptions options, long... pairs) {
         db = new TestDatabase(1, options);
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         manualBuild = new ManualBuild(db.database.pipeline(), INDEX, options, db.scheduler);
         if (pairs.length > 0) {
             db.load(pairs);
@@ -179,7 +179,7 @@ final class BuildFixture implements AutoCloseable {
         check();
     }
 
-    /** Registers the index behind a writer that stays prepared. */
+    /** Starts the build and asserts that the writer's earlier commit is still waiting. */
     void start(IndexSpec spec, Writer prepared) {
         start(spec);
         assertFalse(prepared.isDecided());

@@ -268,7 +268,7 @@ class BuildInterruptionTest {
     // Applying the event
 
     private void releaseBuildThread(TestDatabase db) {
-        db.scheduler.holdStarted(name -> false);
+        db.scheduler.holdFutureActors(name -> false);
         if (isRegistered) {
             thread(db).release();
         }

@@ -70,7 +70,7 @@ class BuildKeysTest {
     @MethodSource("keys")
     void buildsIndexForEachKeyDefinition(List<IndexColumn> columns) {
         loadWithNull();
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         IndexBuild build = start("I", columns, true);
         Transaction before = db.begin();
         db.update(before, 4, null);
@@ -98,7 +98,7 @@ class BuildKeysTest {
     @Test
     void runsConcurrentBuildsOnSameTable() {
         loadWithNull();
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         IndexBuild first = start("I", List.of(new IndexColumn(1, false, false)), true);
         IndexBuild second = start("J", List.of(new IndexColumn(1, true, true)), false);
         IndexBuild canceled = start("K", List.of(new IndexColumn(1, false, false)), true);
@@ -142,7 +142,7 @@ class BuildKeysTest {
                                 List.of())));
         db.run("commit", ddl::commit);
         insert(table, 1L, 2L, 3L, null, null);
-        db.scheduler.holdStarted(thread -> thread.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
         IndexBuild[] build = new IndexBuild[1];
         db.run(
                 "register",

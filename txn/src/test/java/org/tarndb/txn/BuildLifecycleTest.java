@@ -275,7 +275,7 @@ class BuildLifecycleTest {
             } else {
                 adding.failure(TarnException.class);
             }
-            fixture.db.scheduler.holdStarted(name -> false);
+            fixture.db.scheduler.holdFutureActors(name -> false);
             fixture.db.scheduler.background("tarn-build").release();
             do {
                 fixture.confirmAll();

@@ -158,7 +158,7 @@ class BuildMixedWorkloadTest {
                     files,
                     DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1)),
                     BuildOptions.DEFAULT.withStepRows(2));
-            db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));
             }

@@ -38,7 +38,7 @@ class ComputedIndexAlterationsTest {
 
     @BeforeEach
     void load() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30);
     }
 

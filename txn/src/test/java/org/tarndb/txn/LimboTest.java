@@ -43,7 +43,7 @@ class LimboTest {
     private int actors;
 
     LimboTest() {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
     }
 
     @AfterEach

@@ -125,7 +125,7 @@ final class ModelBuild {
         if (running != null) {
             running.resume();
         }
-        db.scheduler.holdStarted(name -> false);
+        db.scheduler.holdFutureActors(name -> false);
     }
 
     void check() {

@@ -104,7 +104,7 @@ final class ModelRun {
             return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS);
         }
         TestDatabase opened = new TestDatabase(random.nextLong(), options, buildOptions);
-        opened.scheduler.holdStarted(HELD_THREADS);
+        opened.scheduler.holdFutureActors(HELD_THREADS);
         return opened;
     }
 
@@ -311,7 +311,7 @@ final class ModelRun {
     }
 
     private void crashWhileClosing() {
-        db.scheduler.holdStarted(name -> false);
+        db.scheduler.holdFutureActors(name -> false);
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
         disk.releaseThreads();
         build.releaseThread();
@@ -370,7 +370,7 @@ final class ModelRun {
     }
 
     private void close() {
-        db.scheduler.holdStarted(name -> false);
+        db.scheduler.holdFutureActors(name -> false);
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
         disk.releaseThreads();
         build.releaseThread();

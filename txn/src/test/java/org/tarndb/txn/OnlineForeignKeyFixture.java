@@ -36,7 +36,7 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
 
     OnlineForeignKeyFixture(ForeignKeyFixture.KeyOptions key, TestDatabase db) {
         this.db = db;
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         tables = ForeignKeyFixture.withoutKey(key, db);
     }
 

@@ -47,7 +47,7 @@ class ReindexTest {
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
 
     private void createIndexedTable(boolean unique, long... pairs) {
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(pairs);
         commit(transaction -> transaction.execute(
                 "CREATE INDEX",

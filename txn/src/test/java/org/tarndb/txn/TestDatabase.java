@@ -101,7 +101,7 @@ public final class TestDatabase implements AutoCloseable {
             BuildOptions buildOptions,
             Predicate<String> heldThreads) {
         scheduler = new DeterministicScheduler(seed);
-        scheduler.holdStarted(heldThreads);
+        scheduler.holdFutureActors(heldThreads);
         FileSystem fileSystem = yielding ? new YieldingFileSystem(files, scheduler) : files;
         database = Database.open(DIRECTORY, env(fileSystem), options, buildOptions);
     }

@@ -35,18 +35,19 @@ final class CallBinder {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
             return new BoundCall(kind, null, arguments, false, List.of(), null, null, false);
         }
-        int direct = arguments.size();
+        int directArgumentCount = arguments.size();
         node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
         ResolvedCall function = context.resolve(context.functionName(node), arguments, List.of());
         checkClauses(node, function.definition().kind());
-        boolean hypothetical = direct > 0
+        // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
+        boolean hypothetical = directArgumentCount > 0
                 && !node.withinGroup().isEmpty()
                 && FunctionRegistry.hasKind(node.name().toString(), FunctionDefinition.Kind.WINDOW);
         List<Expr> typed = hypothetical
                 ? unifyHypothetical(arguments, node)
                 : context.coercer().coerce(arguments, function.argumentTypes());
         List<OrderKey> order = new ArrayList<>();
-        node.withinGroup().forEach(item -> order.add(sortKey(typed.get(direct + order.size()), item)));
+        node.withinGroup().forEach(item -> order.add(sortKey(typed.get(directArgumentCount + order.size()), item)));
         node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
         if (node.distinct()) {
             checkDistinct(node, arguments, order);
@@ -63,7 +64,7 @@ final class CallBinder {
         return new BoundCall(
                 kind,
                 function,
-                typed.subList(0, direct),
+                typed.subList(0, directArgumentCount),
                 node.distinct(),
                 order,
                 filter,

@@ -83,7 +83,7 @@ class DropFailedBuildTest {
                 SqlEngine engine = new SqlEngine(database, () -> {}, SqlEngine.PlanningPath.SIMPLE_FIRST);
                 Client client = new Client(engine);
                 Client dropping = new Client(engine)) {
-            scheduler.holdStarted(name -> name.contains("build"));
+            scheduler.holdFutureActors(name -> name.contains("build"));
             client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
             client.run("CREATE INDEX i ON t (v) ONLINE NOWAIT");
             client.run("ALTER INDEX i PAUSE BUILD");
@@ -102,7 +102,7 @@ class DropFailedBuildTest {
             assertNull(database.confirmed().catalog().index(new TableName("public", "i")));
             assertEquals(BuildPhase.FAILED, database.builds().statuses().get(0).phase());
             client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP INDEX i");
-            scheduler.holdStarted(name -> false);
+            scheduler.holdFutureActors(name -> false);
         }
     }
 }

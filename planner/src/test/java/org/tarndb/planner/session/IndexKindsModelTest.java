@@ -69,7 +69,7 @@ class IndexKindsModelTest {
 
         Run(long seed, boolean primaryKey) {
             random = new Random(seed);
-            scheduler.holdStarted(thread -> thread.startsWith("tarn-build"));
+            scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
             for (String table : List.of("a", "b")) {
                 client.run("CREATE TABLE " + table + " (id INT" + (primaryKey ? " PRIMARY KEY" : "")
                         + ", name VARCHAR(5), status VARCHAR(5), n INT)");
@@ -78,7 +78,7 @@ class IndexKindsModelTest {
 
         @Override
         public void close() {
-            scheduler.holdStarted(thread -> false);
+            scheduler.holdFutureActors(thread -> false);
             runBuilds();
             db.close();
             scheduler.close();

@@ -35,12 +35,12 @@ class OnlineConstraintsTest {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT, w INT, x VARCHAR(10))");
         client.run("INSERT INTO p VALUES (10, 110), (20, 120), (30, 130)");
         client.run("INSERT INTO t VALUES (1, 10, 1, 'a'), (2, 20, 2, 'b'), (3, NULL, 3, 'c')");
-        scheduler.holdStarted(name -> name.contains("build"));
+        scheduler.holdFutureActors(name -> name.contains("build"));
     }
 
     @AfterEach
     void close() {
-        scheduler.holdStarted(name -> false);
+        scheduler.holdFutureActors(name -> false);
         db.close();
         scheduler.close();
     }
@@ -282,7 +282,7 @@ class OnlineConstraintsTest {
     /** Indexes and foreign keys have separate namespaces, so they can share a name. */
     @Test
     void alterIndexPrefersIndexOverForeignKey() {
-        scheduler.holdStarted(name -> false);
+        scheduler.holdFutureActors(name -> false);
         String throttled = " ONLINE NOWAIT WITH (max_rows_per_second = 1)";
         String builds = "SELECT kind, phase FROM information_schema.tarn_index_builds ORDER BY kind";
         client.run("CREATE INDEX i ON t (v)");

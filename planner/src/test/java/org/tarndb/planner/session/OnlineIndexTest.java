@@ -41,12 +41,12 @@ class OnlineIndexTest {
     void create() {
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
         client.run("INSERT INTO t VALUES (1, 10), (2, 20), (3, 20)");
-        scheduler.holdStarted(name -> name.contains("build"));
+        scheduler.holdFutureActors(name -> name.contains("build"));
     }
 
     @AfterEach
     void close() {
-        scheduler.holdStarted(name -> false);
+        scheduler.holdFutureActors(name -> false);
         db.close();
         scheduler.close();
     }

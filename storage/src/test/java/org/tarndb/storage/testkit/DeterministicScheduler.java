@@ -101,7 +101,7 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
     }
 
     /** Applies {@link Actor#hold()} to future background actors with matching names. */
-    public void holdStarted(Predicate<String> names) {
+    public void holdFutureActors(Predicate<String> names) {
         heldFromStart = names;
     }
 

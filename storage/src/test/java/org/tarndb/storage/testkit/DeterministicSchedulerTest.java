@@ -170,7 +170,7 @@ class DeterministicSchedulerTest {
 
     @Test
     void heldActorRunsOnlyOnRequest() {
-        scheduler.holdStarted(name -> name.equals("build"));
+        scheduler.holdFutureActors(name -> name.equals("build"));
         Actor a = scheduler.actor("A");
         Call<?> wait = a.call(() ->
                 scheduler.await(scheduler.start("build", () -> log.add("built")).ended(), Waits.NO_DEADLINE));

@@ -32,7 +32,7 @@ final class BuildDriver {
         this.simulation = simulation;
         this.setup = setup;
         this.db = simulation.db();
-        db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, options, db.scheduler);
         model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }

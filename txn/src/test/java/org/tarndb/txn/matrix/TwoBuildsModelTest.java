@@ -84,7 +84,7 @@ class TwoBuildsModelTest {
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
             db = new TestDatabase(seed, OPTIONS, BUILD_OPTIONS, Simulation.TABLE);
-            db.scheduler.holdStarted(name -> name.startsWith("tarn-build"));
+            db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
                 sessions.add(new Session("W" + i));

@@ -31,25 +31,25 @@ class S3AtomicPublishTest {
     /**
      * Five writes per table (stage, finalize, update the row, delete the staged copy, write the hint) and one claim.
      */
-    private static final int CHANGES = 11;
+    private static final int METADATA_WRITES = 11;
 
     /** Injects a fault at the n-th write of a manifest, manifest store row or version hint. */
     private static final class FaultAtWrite implements StoreFaults {
         private final Fault fault;
-        private final int change;
-        private final List<StoreCall> changes = new ArrayList<>();
+        private final int failingWriteIndex;
+        private final List<StoreCall> metadataWrites = new ArrayList<>();
         private final ScriptedFaults faults = new ScriptedFaults();
 
-        FaultAtWrite(Fault fault, int change) {
+        FaultAtWrite(Fault fault, int failingWriteIndex) {
             this.fault = fault;
-            this.change = change;
+            this.failingWriteIndex = failingWriteIndex;
         }
 
         @Override
         public void before(StoreCall call) throws IOException {
-            if (isChange(call)) {
-                changes.add(call);
-                if (changes.size() - 1 == change) {
+            if (isMetadataWrite(call)) {
+                metadataWrites.add(call);
+                if (metadataWrites.size() - 1 == failingWriteIndex) {
                     inject();
                 }
             }
@@ -64,7 +64,7 @@ class S3AtomicPublishTest {
             }
         }
 
-        private static boolean isChange(StoreCall call) {
+        private static boolean isMetadataWrite(StoreCall call) {
             return call.operation().isWrite()
                     && (call.operation() == Operation.ROW_ADD
                             || call.operation() == Operation.ROW_REPLACE
@@ -89,13 +89,13 @@ class S3AtomicPublishTest {
             sql.run("CREATE TABLE t (x INT)", "CREATE TABLE u (x INT)");
             sql.run("INSERT INTO t VALUES (0)", "INSERT INTO u VALUES (0)");
             int round = 0;
-            FaultAtWrite never = new FaultAtWrite(Fault.CRASH, CHANGES);
+            FaultAtWrite never = new FaultAtWrite(Fault.CRASH, METADATA_WRITES);
             assertTrue(publish(sql, ++round, never));
-            assertEquals(CHANGES, never.changes.size(), never.changes::toString);
+            assertEquals(METADATA_WRITES, never.metadataWrites.size(), never.metadataWrites::toString);
             assertEquals(round, publishedValue(sql, "without faults"));
-            for (int change = 0; change < CHANGES; change++) {
+            for (int failingWriteIndex = 0; failingWriteIndex < METADATA_WRITES; failingWriteIndex++) {
                 for (Fault fault : Fault.values()) {
-                    runOnce(sql, ++round, new FaultAtWrite(fault, change));
+                    runOnce(sql, ++round, new FaultAtWrite(fault, failingWriteIndex));
                 }
             }
         }
@@ -103,7 +103,7 @@ class S3AtomicPublishTest {
 
     private static void runOnce(S3SqlClient sql, int round, FaultAtWrite faults) throws SQLException {
         boolean succeeded = publish(sql, round, faults);
-        String id = faults.fault + " at " + faults.changes.get(faults.change);
+        String id = faults.fault + " at " + faults.metadataWrites.get(faults.failingWriteIndex);
         int publishedValue = publishedValue(sql, id);
         assertTrue(
                 publishedValue == round || (publishedValue == round - 1 && !succeeded),

@@ -100,7 +100,7 @@ record CheckedObjectStore(ObjectStore store, ExternalAccess access) implements O
         return new CheckedObjectStore(store.withCancellation(cancellation), access);
     }
 
-    /** Does nothing, because the cache owns the store. */
+    /** Does nothing, because {@link StoreCache} owns the shared store. */
     @Override
     public void close() {}
 }

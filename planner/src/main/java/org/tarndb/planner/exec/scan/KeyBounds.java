@@ -119,7 +119,7 @@ public record KeyBounds(List<List<Point>> points, List<Interval> intervals, List
             case SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
             case REAL, DOUBLE_PRECISION -> from.isNumeric();
             case CHAR -> from == TypeKind.CHAR || from == TypeKind.VARCHAR;
-            // The elements of a search value are not rounded to the scale of the key.
+            // A numeric array must already fit the key's type, because the search does not rescale its elements.
             case ARRAY ->
                 Casts.isIdentity(value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());
             case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
