@@ -3,6 +3,7 @@ package org.tarndb.storage.codec;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /** The encoder and decoder for the keys of one tree. {@link KeyWriter} describes the encoding. Immutable. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 
 /** An immutable JSONB value. Equality and {@code toString} are those of PostgreSQL's {@code jsonb}. */
 public sealed interface Json {

@@ -5,11 +5,10 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.ScalarSubquery;
 
 /**
  * {@code column = value} or {@code (a, b) = value}. With several columns the value is a {@link
- * RowConstructor} or a {@link ScalarSubquery}.
+ * RowConstructor} or a {@code ScalarSubquery}.
  */
 public record Assignment(List<Identifier> columns, Expression value, Position position) implements Node {
     public Assignment {

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.pattern.RegexTranslator.Fragment;
 import org.tarndb.planner.function.pattern.RegexTranslator.Preference;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A regular expression with PostgreSQL's syntax, matched by RE2/J in linear time. Thread-safe.
