@@ -7,7 +7,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 
 /**
- * {@code column = value} or {@code (a, b) = value}. With several columns the value is a {@link
+ * {@code column = value} or {@code (a, b) = value}. With several columns the value is a {@code
  * RowConstructor} or a {@code ScalarSubquery}.
  */
 public record Assignment(List<Identifier> columns, Expression value, Position position) implements Node {
