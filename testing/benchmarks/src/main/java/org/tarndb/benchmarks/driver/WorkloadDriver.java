@@ -7,6 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.benchmarks.compare.CompareCommand;
+import org.tarndb.benchmarks.compare.Engine;
+import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.TemporaryDirectory;
@@ -25,6 +28,7 @@ import picocli.CommandLine.Option;
 /** The {@code tarn bench} command, which runs the demo's workload on several databases in turn. */
 @Command(
         name = "tarn bench",
+        subcommands = {CompareCommand.class, ScaleCommand.class},
         description = "Measure write latency during an index build, a checkpoint or a publication.%n")
 public final class WorkloadDriver extends BaseCommand {
     enum Operation {
@@ -73,6 +77,7 @@ public final class WorkloadDriver extends BaseCommand {
     @Override
     public Integer call() throws SQLException, IOException, InterruptedException {
         options.validate(this);
+        require(!engines.contains(Engine.DUCKDB), "only \"tarn bench compare\" supports DuckDB");
         requireOutputFile("--plot", plot);
         require(plot == null || options.writers > 0, "--plot requires at least one writer");
         require(
@@ -108,7 +113,8 @@ public final class WorkloadDriver extends BaseCommand {
 
     private List<RunResult> run(Engine engine, Orders orders) throws SQLException, IOException, InterruptedException {
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            Target target = engine.createTarget(directory.path(), onDisk);
+            Target target = engine.createTarget(
+                    directory.path(), onDisk ? Engine.Storage.SYNCED_FILE : Engine.Storage.MEMORY, 0);
             try (Workload workload = new Workload(target, options, new Ledger(orders), null, console())) {
                 // Collect now, so that the measurement does not include the GC work caused by loading the table.
                 System.gc();
@@ -116,8 +122,9 @@ public final class WorkloadDriver extends BaseCommand {
                         + directory.path().resolve("published") + "'";
                 return switch (operation) {
                     case INDEX ->
-                        workload.buildIndexes(
-                                indexes.stream().filter(engine::supports).toList());
+                        workload.buildIndexes(indexes.stream()
+                                .filter(index -> supports(engine, index))
+                                .toList());
                     case CHECKPOINT ->
                         List.of(workload.measure("checkpoint", progress -> target.execute("CHECKPOINT")));
                     case PUBLISH ->
@@ -126,8 +133,12 @@ public final class WorkloadDriver extends BaseCommand {
                                 workload.measure("publish changes", progress -> target.execute(publish)));
                 };
             } finally {
-                engine.shutDown(target, onDisk);
+                engine.shutDown(target);
             }
         }
+    }
+
+    private static boolean supports(Engine engine, OrderIndex index) {
+        return engine.isTarn() || engine == Engine.SQLITE || index == OrderIndex.UNIQUE || index == OrderIndex.PLAIN;
     }
 }

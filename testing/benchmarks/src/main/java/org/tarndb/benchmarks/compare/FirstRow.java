@@ -1,0 +1,61 @@
+package org.tarndb.benchmarks.compare;
+
+import java.io.File;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** A program that opens a database, runs a query and prints the first value. It measures startup time. */
+final class FirstRow {
+    private FirstRow() {}
+
+    public static void main(String[] args) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(args[0]);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(args[1])) {
+            System.out.println(rows.next() ? rows.getString(1) : "");
+        }
+    }
+
+    /** Returns the median time, in milliseconds, from starting a JVM to receiving the first row. */
+    static double measure(String url, String query, int starts) throws IOException, InterruptedException {
+        String classPath = classPathFor(url);
+        double[] millis = new double[starts];
+        for (int i = 0; i < starts; i++) {
+            long start = System.nanoTime();
+            Process process = Jvm.start(List.of(), classPath, FirstRow.class, url, query);
+            process.getInputStream().read();
+            millis[i] = Trial.millisSince(start);
+            if (process.waitFor() != 0) {
+                throw new IOException("the startup program failed");
+            }
+        }
+        Arrays.sort(millis);
+        return millis[starts / 2];
+    }
+
+    /** Returns this program and one driver, because DriverManager loads every driver that it finds. */
+    private static String classPathFor(String url) {
+        String scheme = url.split(":", -1)[1];
+        String own = new File(FirstRow.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .getPath())
+                .getPath();
+        return Arrays.stream(Jvm.CLASS_PATH.split(File.pathSeparator, -1))
+                .filter(entry -> {
+                    String name = new File(entry).getName();
+                    return scheme.equals("tarn")
+                            ? !name.matches("(h2|hsqldb|derby|sqlite|duckdb|postgresql).*")
+                            : entry.equals(own) || name.startsWith(scheme);
+                })
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+}

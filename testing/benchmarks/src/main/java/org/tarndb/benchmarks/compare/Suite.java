@@ -1,0 +1,60 @@
+package org.tarndb.benchmarks.compare;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.ExecutionException;
+
+/** A group of workloads that share a database. */
+enum Suite {
+    /** Reads, scans and inserts in memory. */
+    MEMORY,
+    /** Reads, scans and unsynced writes on files that fit in the cache. */
+    FILE,
+    /** Writes that are synced at every commit. */
+    SYNC,
+    /** Reads, writes and disk use with a cache of about a sixth of the table. */
+    UNCACHED,
+    /** The first execution of a statement. */
+    PLANNING,
+    /** The time from starting a JVM to the first row. */
+    STARTUP,
+    /** The 22 queries of TPC-H on files. One million rows stands for scale factor 0.1. */
+    TPCH;
+
+    Engine.Storage storage() {
+        return switch (this) {
+            case MEMORY, PLANNING -> Engine.Storage.MEMORY;
+            case FILE, UNCACHED, STARTUP, TPCH -> Engine.Storage.FILE;
+            case SYNC -> Engine.Storage.SYNCED_FILE;
+        };
+    }
+
+    int cacheMegabytes(int rows) {
+        return Math.max(1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
+    }
+
+    /** Returns whether the engine can be configured like the others. */
+    boolean includes(Engine engine) {
+        return switch (this) {
+            case SYNC -> engine != Engine.H2;
+            case UNCACHED -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            default -> true;
+        };
+    }
+
+    void run(Trial trial) throws SQLException, IOException, InterruptedException, ExecutionException {
+        try (Connection connection = trial.target.connect()) {
+            Workloads workloads = new Workloads(trial, connection);
+            switch (this) {
+                case MEMORY -> workloads.inMemory();
+                case FILE -> workloads.cachedFile();
+                case SYNC -> workloads.syncedWrites();
+                case UNCACHED -> workloads.uncachedFile();
+                case PLANNING -> workloads.newStatements();
+                case STARTUP -> workloads.startup();
+                case TPCH -> new Tpch(trial, connection).run();
+            }
+        }
+    }
+}
