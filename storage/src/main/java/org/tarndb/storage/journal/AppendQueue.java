@@ -9,7 +9,10 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The request queue of the journal thread. Thread-safe; only {@link #await} blocks. */
+/**
+ * The request queue of a journal. Taking a batch grants the exclusive right to write until {@link #markProcessed}.
+ * Thread-safe; only {@link #await} blocks.
+ */
 final class AppendQueue {
     /** A record waiting to be written. */
     record Entry(long csn, JournalRecord record, Durability durability) {}
@@ -24,8 +27,9 @@ final class AppendQueue {
     record Batch(List<Entry> entries, long releasedCsn, boolean closing) {
         long bytes() {
             long sum = 0;
-            for (Entry entry : entries) {
-                sum += entry.record().sizeBytes();
+            // An iterator could fail to be allocated while the caller holds the right to write.
+            for (int i = 0; i < entries.size(); i++) {
+                sum += entries.get(i).record().sizeBytes();
             }
             return sum;
         }
@@ -45,6 +49,16 @@ final class AppendQueue {
     @GuardedBy("this")
     private boolean closing;
 
+    /** The thread that is processing a batch, or null. */
+    @GuardedBy("this")
+    private @Nullable Thread writer;
+
+    @GuardedBy("this")
+    private long deadlineNanos = Waits.NO_DEADLINE;
+
+    @GuardedBy("this")
+    private boolean deadlinePassed;
+
     /** The error that terminated the journal thread, or null. */
     @GuardedBy("this")
     private @Nullable TarnException terminationCause;
@@ -54,7 +68,7 @@ final class AppendQueue {
     private @Nullable Signal wakeUp;
 
     /**
-     * Enqueues a record.
+     * Enqueues a record. The caller must then call {@link #wake} or {@link #poll}.
      *
      * @throws TarnException DATABASE_CLOSED, or the error that terminated the journal thread
      */
@@ -67,7 +81,6 @@ final class AppendQueue {
         }
         entries.add(new Entry(csn, record, durability));
         bytes += record.sizeBytes();
-        wake();
     }
 
     synchronized void release(long csn) {
@@ -105,9 +118,9 @@ final class AppendQueue {
         return discard();
     }
 
-    @GuardedBy("this")
-    private void wake() {
-        if (wakeUp != null) {
+    /** Wakes the journal thread, unless a writer is active and will do so when it finishes. */
+    synchronized void wake() {
+        if (wakeUp != null && writer == null) {
             wakeUp.set();
             wakeUp = null;
         }
@@ -117,33 +130,70 @@ final class AppendQueue {
         return bytes;
     }
 
-    /** Subtracts a processed batch from the queued byte count. */
-    synchronized void markProcessed(long count) {
+    /**
+     * Gives up the right to write. Requests that arrived meanwhile are left to the journal thread.
+     *
+     * @param count the size of the processed batch in bytes
+     * @param nextDeadlineNanos when the journal thread must take a batch, even an empty one
+     */
+    synchronized void markProcessed(long count, long nextDeadlineNanos) {
         bytes -= count;
-    }
-
-    /** Waits for a request or the deadline, then removes and returns all pending requests. */
-    Batch await(Waits waits, long deadlineNanos) throws InterruptedException {
-        Signal signal = beginWait();
-        if (signal != null) {
-            waits.await(signal, deadlineNanos);
+        writer = null;
+        if (hasRequests() || deadlinePassed || deadlineNanos != nextDeadlineNanos) {
+            deadlineNanos = nextDeadlineNanos;
+            wake();
         }
-        return take();
     }
 
-    private synchronized @Nullable Signal beginWait() {
-        if (!entries.isEmpty() || closing || releasedCsn != Long.MIN_VALUE) {
-            return null;
+    /** Takes the queued records if no other thread is writing. Returns null if another thread will write them. */
+    synchronized @Nullable Batch poll() {
+        // Closing and releasing have already woken the journal thread.
+        return writer != null || entries.isEmpty() || closing || releasedCsn != Long.MIN_VALUE ? null : take();
+    }
+
+    /** Waits for the right to write and for a request or the deadline, then removes all pending requests. */
+    Batch await(Waits waits) throws InterruptedException {
+        boolean timedOut = false;
+        while (true) {
+            Signal signal = new Signal();
+            long deadline;
+            synchronized (this) {
+                deadlinePassed |= timedOut;
+                if (writer == null && (deadlinePassed || hasRequests())) {
+                    deadlinePassed = false;
+                    return take();
+                }
+                wakeUp = signal;
+                deadline = deadlinePassed ? Waits.NO_DEADLINE : deadlineNanos;
+            }
+            timedOut = !waits.await(signal, deadline);
         }
-        wakeUp = new Signal();
-        return wakeUp;
     }
 
-    private synchronized Batch take() {
+    /** Acquires the right to write for a journal thread that is failing. Does not allocate. */
+    void takeOver() {
+        while (true) {
+            synchronized (this) {
+                if (writer == null || writer == Thread.currentThread()) {
+                    writer = Thread.currentThread();
+                    return;
+                }
+            }
+            Thread.yield();
+        }
+    }
+
+    @GuardedBy("this")
+    private boolean hasRequests() {
+        return !entries.isEmpty() || closing || releasedCsn != Long.MIN_VALUE;
+    }
+
+    @GuardedBy("this")
+    private Batch take() {
         Batch batch = new Batch(entries, releasedCsn, closing);
         entries = new ArrayList<>();
         releasedCsn = Long.MIN_VALUE;
-        wakeUp = null;
+        writer = Thread.currentThread();
         return batch;
     }
 }

@@ -3,6 +3,7 @@ package org.tarndb.storage.journal;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
@@ -16,15 +17,17 @@ import org.tarndb.storage.format.FileErrors;
 /**
  * A {@link Journal} that is stored as a write-ahead log in local segment files.
  *
- * <p>A dedicated thread writes all queued records as a batch and forces them once (group commit). After a failure, the
- * journal truncates and rejects the unacknowledged records. It accepts further records only if the cause was a lack of
- * disk space or file descriptors and no force has failed.
+ * <p>One thread at a time writes all queued records as a batch and forces them once (group commit). A committer that
+ * finds the journal idle does this itself, which saves two context switches; otherwise the journal thread does. After a
+ * failure, the journal truncates and rejects the unacknowledged records. It accepts further records only if the cause
+ * was a lack of disk space or file descriptors and no force has failed.
  */
 public final class FileJournal implements Journal {
     private final Env env;
     private final String name;
     private final AppendQueue queue = new AppendQueue();
     private final JournalWorker worker;
+    private volatile @Nullable Listener listener;
 
     @GuardedBy("this")
     private Threads.@Nullable Handle thread;
@@ -54,12 +57,24 @@ public final class FileJournal implements Journal {
         if (thread != null) {
             throw TarnException.internal("journal is already started");
         }
+        this.listener = listener;
         thread = env.threads().start(name, () -> worker.run(queue, listener));
     }
 
     @Override
     public void append(long csn, JournalRecord record, Durability durability) {
         queue.add(csn, record, durability);
+        queue.wake();
+    }
+
+    @Override
+    public void appendDeferred(long csn, JournalRecord record, Durability durability) {
+        queue.add(csn, record, durability);
+    }
+
+    @Override
+    public void flush() {
+        worker.tryWrite(queue, Objects.requireNonNull(listener));
     }
 
     @Override

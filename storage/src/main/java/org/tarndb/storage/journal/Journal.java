@@ -5,13 +5,13 @@ import org.tarndb.storage.error.TarnException;
 /**
  * An ordered log that makes transactions durable. Callers must not assume that it is a local file.
  *
- * <p>Callers must serialize calls to {@link #append}. Other methods can be called from any thread. Only {@link #close}
- * waits for I/O.
+ * <p>Callers must serialize appends. Other methods can be called from any thread. Only {@link #flush} and
+ * {@link #close} wait for I/O.
  */
 public interface Journal extends AutoCloseable {
     /**
-     * A callback for the outcomes of appended records. Calls are made one at a time on the journal thread, with no
-     * journal lock held. Implementations must not throw.
+     * A callback for the outcomes of appended records. Calls are made one at a time, with no journal lock held.
+     * Implementations must not throw.
      */
     interface Listener {
         /**
@@ -47,6 +47,17 @@ public interface Journal extends AutoCloseable {
      *     listener receives the outcomes of all earlier records
      */
     void append(long csn, JournalRecord record, Durability durability);
+
+    /** Behaves like {@link #append}, but may leave the record queued until the caller invokes {@link #flush}. */
+    default void appendDeferred(long csn, JournalRecord record, Durability durability) {
+        append(csn, record, durability);
+    }
+
+    /**
+     * Ensures that the queued records will be written. May write them and notify the listener on the calling thread,
+     * which must therefore hold no latch. Uninterruptible; failures are reported only to the listener.
+     */
+    default void flush() {}
 
     /**
      * Discards the records that were appended while a temporary failure was being reported. The listener calls this

@@ -11,8 +11,8 @@ import org.tarndb.storage.journal.AppendQueue.Batch;
 import org.tarndb.storage.journal.AppendQueue.Entry;
 
 /**
- * The main loop of the {@link FileJournal} thread. Other threads access only the volatile fields and the segment size
- * setting.
+ * The writer of a {@link FileJournal}. Its state belongs to the thread that holds a batch from the {@link AppendQueue}.
+ * Other threads access only the volatile fields and the segment size setting.
  */
 final class JournalWorker {
     private static final String OUTCOME_UNKNOWN_DETAIL =
@@ -42,7 +42,7 @@ final class JournalWorker {
     private volatile long sizeBytes;
     private volatile JournalStatistics statistics = JournalStatistics.NONE;
 
-    /** The batch being processed. */
+    /** The batch that the journal thread is processing. */
     private Batch currentBatch = AppendQueue.EMPTY_BATCH;
 
     /** Preallocated, because allocation may be impossible when this error is needed. */
@@ -95,25 +95,58 @@ final class JournalWorker {
                 currentBatch = await(queue);
                 boolean healthy = failure == null;
                 process(currentBatch, listener);
-                queue.markProcessed(currentBatch.bytes());
-                sizeBytes = segments.sizeBytes();
+                finish(queue, currentBatch);
                 if (currentBatch.closing() && healthy) {
                     closeFailure = failure;
                 }
             }
         } catch (RuntimeException | Error e) {
-            rejectAllPending(queue, listener, e);
+            queue.takeOver();
+            rejectAllPending(queue, currentBatch, listener, e);
             throw e;
         }
     }
 
-    /** Rejects all pending records before the thread dies unexpectedly, so that no commit waits forever. */
-    private void rejectAllPending(AppendQueue queue, Journal.Listener listener, Throwable thrown) {
+    /** Writes the queued records on the calling thread, unless another thread is writing. */
+    void tryWrite(AppendQueue queue, Journal.Listener listener) {
+        Batch batch;
+        try {
+            batch = queue.poll();
+        } catch (OutOfMemoryError e) {
+            queue.wake();
+            return;
+        }
+        if (batch == null) {
+            return;
+        }
+        try {
+            process(batch, listener);
+        } catch (RuntimeException | Error e) {
+            rejectAllPending(queue, batch, listener, e);
+        } finally {
+            finish(queue, batch);
+        }
+    }
+
+    private void finish(AppendQueue queue, Batch batch) {
+        try {
+            sizeBytes = segments.sizeBytes();
+        } finally {
+            queue.markProcessed(batch.bytes(), forceDeadlineNanos);
+        }
+    }
+
+    /**
+     * Stops the journal and rejects all pending records after error handling has failed, so that no commit waits
+     * forever.
+     */
+    private void rejectAllPending(AppendQueue queue, Batch batch, Journal.Listener listener, Throwable thrown) {
         TarnException cause = terminationCause(thrown);
-        if (failure == null && currentBatch.closing()) {
+        if (failure == null && batch.closing()) {
             closeFailure = cause;
         }
-        long rejectedFrom = Math.min(firstRejectedCsn(currentBatch), queue.discard());
+        failure = cause;
+        long rejectedFrom = Math.min(firstRejectedCsn(batch), queue.discard());
         do {
             listener.failed(rejectedFrom, true, cause);
             rejectedFrom = queue.discardOrTerminate(cause);
@@ -140,7 +173,7 @@ final class JournalWorker {
     private Batch await(AppendQueue queue) {
         while (true) {
             try {
-                return queue.await(env.waits(), forceDeadlineNanos);
+                return queue.await(env.waits());
             } catch (InterruptedException e) {
                 continue;
             }

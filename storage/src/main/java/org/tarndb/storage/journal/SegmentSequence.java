@@ -12,10 +12,7 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 
-/**
- * The segments of an open journal: the completed segments and at most one that is being written. Confined to the
- * journal thread.
- */
+/** The segments of an open journal: the completed segments and at most one that is being written. Not thread-safe. */
 final class SegmentSequence implements AutoCloseable {
     private static final int REWRITE_BYTES = 1 << 20;
 

@@ -9,7 +9,7 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 
-/** A writer for one segment. Confined to the journal thread. */
+/** A writer for one segment. Not thread-safe. */
 final class SegmentWriter implements AutoCloseable {
     /** The buffer size that triggers a write, which bounds memory use for large batches and records. */
     private static final int WRITE_BYTES = 1 << 20;

@@ -9,9 +9,11 @@ import static org.tarndb.storage.testkit.Interleavings.inParallel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +32,47 @@ class AppendQueueInterleavingTest {
 
     private static void add(AppendQueue queue, long csn) {
         queue.add(csn, JournalRecord.of(new byte[] {1}), Durability.DEFAULT);
+        queue.wake();
+    }
+
+    private AppendQueue.Batch takeBatch(AppendQueue queue) throws InterruptedException {
+        AppendQueue.Batch batch = queue.await(waits);
+        queue.markProcessed(batch.bytes(), Waits.NO_DEADLINE);
+        return batch;
+    }
+
+    /** Each committer waits for its record, so no later call can hide a record that nobody writes. */
+    @Test
+    void committersAndJournalThreadWriteEveryRecordOneAtATime() {
+        explore(() -> {
+            AppendQueue queue = new AppendQueue();
+            List<Signal> written = List.of(new Signal(), new Signal(), new Signal());
+            AtomicInteger started = new AtomicInteger();
+            AtomicInteger finished = new AtomicInteger();
+            AtomicInteger writers = new AtomicInteger();
+            Consumer<AppendQueue.Batch> write = batch -> {
+                assertEquals(1, writers.incrementAndGet());
+                batch.entries().forEach(entry -> written.get((int) entry.csn()).set());
+                writers.decrementAndGet();
+                queue.markProcessed(batch.bytes(), Waits.NO_DEADLINE);
+            };
+            Interleavings.Action committer = () -> {
+                int csn = started.getAndIncrement();
+                queue.add(csn, JournalRecord.of(new byte[] {1}), Durability.DEFAULT);
+                Optional.ofNullable(queue.poll()).ifPresent(write);
+                waits.await(written.get(csn), Waits.NO_DEADLINE);
+                if (finished.incrementAndGet() == written.size()) {
+                    queue.close();
+                }
+            };
+            inParallel(committer, committer, committer, () -> {
+                for (AppendQueue.Batch batch = AppendQueue.EMPTY_BATCH; !batch.closing(); ) {
+                    batch = queue.await(waits);
+                    write.accept(batch);
+                }
+            });
+            assertEquals(0, queue.bytes());
+        });
     }
 
     @Test
@@ -59,9 +102,9 @@ class AppendQueueInterleavingTest {
     private void takeAll(AppendQueue queue, List<Long> taken) throws InterruptedException {
         boolean closing = false;
         while (!closing) {
-            AppendQueue.Batch batch = queue.await(waits, Waits.NO_DEADLINE);
+            AppendQueue.Batch batch = takeBatch(queue);
             batch.entries().forEach(entry -> taken.add(entry.csn()));
-            queue.markProcessed(batch.bytes());
+
             closing = batch.closing();
         }
     }
@@ -80,7 +123,7 @@ class AppendQueueInterleavingTest {
                     },
                     () -> {
                         for (AppendQueue.Batch batch = AppendQueue.EMPTY_BATCH; !batch.closing(); ) {
-                            batch = queue.await(waits, Waits.NO_DEADLINE);
+                            batch = takeBatch(queue);
                             batch.entries().forEach(entry -> taken.set());
                         }
                     });
@@ -95,8 +138,7 @@ class AppendQueueInterleavingTest {
             inParallel(() -> queue.release(7), () -> queue.release(5), () -> {
                 long highest = Long.MIN_VALUE;
                 while (highest < 7) {
-                    highest = Math.max(
-                            highest, queue.await(waits, Waits.NO_DEADLINE).releasedCsn());
+                    highest = Math.max(highest, takeBatch(queue).releasedCsn());
                 }
                 released.add(highest);
             });

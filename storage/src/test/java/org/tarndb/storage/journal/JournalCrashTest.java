@@ -78,7 +78,9 @@ class JournalCrashTest {
                     for (int i = 0; i < 4; i++, csn += 2) {
                         byte[] record = JournalFixture.bytes(new Random(csn), 20 + 60 * i);
                         model.appended.put(csn, record);
-                        fixture.journal.append(csn, JournalFixture.split(record, 1 + i % 3), Durability.DEFAULT);
+                        fixture.journal.appendDeferred(
+                                csn, JournalFixture.split(record, 1 + i % 3), Durability.DEFAULT);
+                        fixture.journal.flush();
                         fixture.listener.awaitDurable(csn);
                         model.recordOutcomes(fixture.listener);
                     }
