@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,7 +36,7 @@ import org.tarndb.txn.view.WriteSet;
  * The row operations of a running statement. Valid only within {@link Transaction#execute}. Not thread-safe.
  *
  * <p>Each operation locks the row, checks that it has not changed since it was read, and records the change in the
- * write set. Rows are compared by reference, because an unchanged row is the same object in every version. Unique
+ * write set. Each row is stamped with its writer, so that even an update to the same values is a change. Unique
  * indexes and foreign keys are checked when the statement ends, so intermediate states may violate them (ISO/IEC
  * 9075-2, subclause 10.8).
  *
@@ -141,7 +143,8 @@ public final class RowWriter {
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] row = rowIn(tip, table, key);
-            byte[] confirmed = rowIn(statement.confirmed(), table, key);
+            DatabaseVersion confirmedVersion = statement.confirmed();
+            byte[] confirmed = confirmedVersion == tip ? row : rowIn(confirmedVersion, table, key);
             if (row == null) {
                 requireAbsentInSnapshot(table, key);
                 if (confirmed != null) {
@@ -149,7 +152,7 @@ public final class RowWriter {
                 }
                 return;
             }
-            if (confirmed == row) {
+            if (sameVersion(confirmed, row)) {
                 requireVisible(transaction, view, table, key, row);
                 throw DuplicateKeys.primaryKeyViolation(table, key);
             }
@@ -163,7 +166,7 @@ public final class RowWriter {
      */
     static void requireVisible(TransactionState transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE
-                && view.table(table).get(key) != row) {
+                && !sameVersion(view.table(table).get(key), row)) {
             throw concurrentUpdate(table, key);
         }
     }
@@ -183,7 +186,7 @@ public final class RowWriter {
     /**
      * Replaces a row, possibly changing its primary key.
      *
-     * @param oldRow the same array that the statement's read view returned
+     * @param oldRow the row that the statement's read view returned
      * @return false, without any effect, if this statement has already modified the row
      */
     public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
@@ -213,7 +216,7 @@ public final class RowWriter {
     /**
      * Deletes a row.
      *
-     * @param oldRow the same array that the statement's read view returned
+     * @param oldRow the row that the statement's read view returned
      * @return false, without any effect, if this statement has already modified the row
      */
     public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
@@ -256,7 +259,7 @@ public final class RowWriter {
         }
         byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
         byte[] current = now != null ? now : rowIn(statement.tip(), table, key);
-        if (current == oldRow) {
+        if (sameVersion(current, oldRow)) {
             return true;
         }
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
@@ -269,7 +272,7 @@ public final class RowWriter {
      * Locks a row until the transaction ends. If the row has changed since it was read, the statement restarts at READ
      * COMMITTED and fails with SERIALIZATION_FAILURE at higher levels.
      *
-     * @param row the same array that the statement's read view returned
+     * @param row the row that the statement's read view returned
      * @param mode SHARED or EXCLUSIVE
      * @return false if the row was skipped because of SKIP LOCKED
      * @throws TarnException LOCK_NOT_AVAILABLE if NOWAIT was requested and the row is locked
@@ -284,7 +287,7 @@ public final class RowWriter {
         if (!statement.lock(LockKey.row(table.id(), key), mode, wait)) {
             return false;
         }
-        if (rowIn(statement.tip(), current, key) == row) {
+        if (sameVersion(rowIn(statement.tip(), current, key), row)) {
             return true;
         }
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
@@ -307,10 +310,12 @@ public final class RowWriter {
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         check(table, key, newRow);
         lockUniqueKeys(table, key, oldRow, newRow);
+        byte[] stamped = table.layout()
+                .stamp(newRow, transaction.id().epoch(), transaction.id().number());
         if (bulk == null) {
-            transaction.putRow(table.id(), key, newRow);
+            transaction.putRow(table.id(), key, stamped);
         } else {
-            bulk.put(key, newRow);
+            bulk.put(key, stamped);
             transaction.reserveMemory(bulk.addedBytes());
         }
     }
@@ -441,10 +446,11 @@ public final class RowWriter {
             }
             DatabaseVersion tip = statement.tip();
             byte[] row = rowIn(tip, table, key);
-            if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != row) {
+            if (transaction.isolation() != IsolationLevel.READ_COMMITTED
+                    && !sameVersion(rowIn(view.version(), table, key), row)) {
                 throw concurrentUpdate(table, key);
             }
-            if (row != null && rowIn(statement.confirmed(), table, key) != row) {
+            if (row != null && !sameVersion(rowIn(statement.confirmed(), table, key), row)) {
                 transaction.advanceReadVersion(tip);
             }
             return row;

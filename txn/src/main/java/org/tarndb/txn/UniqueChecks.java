@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -97,7 +99,7 @@ final class UniqueChecks {
             statement.awaitDecided(tip);
             // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
             byte[] now = RowWriter.rowIn(statement.tip(), added.table, holder);
-            if (now != null && now == row && isConfirmed(added, holder, now)) {
+            if (now != null && sameVersion(now, row) && isConfirmed(added, holder, now)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, now);
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
@@ -113,7 +115,7 @@ final class UniqueChecks {
     }
 
     private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
-        return RowWriter.rowIn(statement.confirmed(), added.table, holder) == row;
+        return sameVersion(RowWriter.rowIn(statement.confirmed(), added.table, holder), row);
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */

@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -190,10 +192,10 @@ public final class Upsert {
                         .withHint("Ensure that no two rows of the statement have the same constrained values.");
             }
         } else if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
-            if (snapshot.get(key) != row) {
+            if (!sameVersion(snapshot.get(key), row)) {
                 throw RowWriter.concurrentUpdate(table, key);
             }
-        } else if (RowWriter.rowIn(statement.confirmed(), table, key) != row) {
+        } else if (!sameVersion(RowWriter.rowIn(statement.confirmed(), table, key), row)) {
             transaction.advanceReadVersion(statement.tip());
         }
         return new Conflict(key, row);

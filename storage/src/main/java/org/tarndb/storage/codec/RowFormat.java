@@ -22,7 +22,8 @@ import org.tarndb.storage.type.TypeKind;
  * </pre>
  *
  * <p>Numbers are big-endian. Each variable-width column has an end offset of {@code w} bytes (1, 2 or 4), relative to
- * the first variable-width value. A NULL value is zero-filled if its width is fixed and empty otherwise. Immutable.
+ * the first variable-width value. A NULL value is zero-filled if its width is fixed and empty otherwise. A stored
+ * row ends with a {@linkplain RowLayout#stamp stamp}. Immutable.
  */
 final class RowFormat implements RowReader {
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -164,7 +165,13 @@ final class RowFormat implements RowReader {
             }
             last = end;
         }
-        return variablePart(row) + last == row.length;
+        int stampBytes = row.length - variablePart(row) - last;
+        return stampBytes >= 0 && stampBytes <= 2 * Varint.MAX_LONG_BYTES;
+    }
+
+    /** Returns the offset at which the values end and the stamp, if any, begins. */
+    int valuesEnd(byte[] row) {
+        return variablePart(row) + (variableColumns == 0 ? 0 : end(row, variableColumns - 1));
     }
 
     /** Encodes a row. See {@link RowLayout#encode}. */

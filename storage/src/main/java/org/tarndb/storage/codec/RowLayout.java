@@ -1,5 +1,6 @@
 package org.tarndb.storage.codec;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,6 +54,33 @@ public final class RowLayout implements RowReader {
      */
     public byte[] encode(@Nullable Object[] values) {
         return current.encode(schemaId, values);
+    }
+
+    /**
+     * Returns a copy of a row that ends with the ID of the transaction that writes it. Like PostgreSQL's {@code xmin},
+     * the stamp distinguishes versions of a row that have the same values.
+     */
+    public byte[] stamp(byte[] row, long epoch, long number) {
+        int end = valuesEnd(row);
+        byte[] stamped = Arrays.copyOf(row, end + Varint.size(epoch) + Varint.size(number));
+        Varint.put(stamped, Varint.put(stamped, end, epoch), number);
+        return stamped;
+    }
+
+    /** Returns whether two rows are equal apart from their stamps. Rows of an unknown schema must be the same version. */
+    public boolean sameValues(byte @Nullable [] row, byte @Nullable [] other) {
+        return row == null || other == null || !canRead(row) || !canRead(other)
+                ? sameVersion(row, other)
+                : Arrays.equals(row, 0, valuesEnd(row), other, 0, valuesEnd(other));
+    }
+
+    private int valuesEnd(byte[] row) {
+        return (schemaId(row) == schemaId ? current : oldSchemaReader(row).stored()).valuesEnd(row);
+    }
+
+    /** Returns whether two reads of one row key found the same version of the row, or both found no row. */
+    public static boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
+        return Arrays.equals(row, other);
     }
 
     /** Returns whether this layout knows the row's schema. A table rewrite discards all older schemas. */

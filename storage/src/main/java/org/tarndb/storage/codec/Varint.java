@@ -14,6 +14,11 @@ public final class Varint {
 
     private Varint() {}
 
+    /** Returns the encoded size of a value in bytes. */
+    static int size(long value) {
+        return (Long.SIZE + 6 - Long.numberOfLeadingZeros(value | 1)) / 7;
+    }
+
     /** Writes a value and returns the offset just after it. */
     public static int put(byte[] target, int offset, long value) {
         int position = offset;

@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -360,7 +362,7 @@ public final class CommitPipeline implements Journal.Listener {
                 byte[] holder = currentIndex.rowKey(entries);
                 if (!Arrays.equals(holder, rowKey)
                         && ownChanges.get(holder) == null
-                        && tipTable.rows().get(holder) == written.get(holder)) {
+                        && sameVersion(tipTable.rows().get(holder), written.get(holder))) {
                     return holder;
                 }
             }

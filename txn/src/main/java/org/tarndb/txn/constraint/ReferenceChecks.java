@@ -1,5 +1,7 @@
 package org.tarndb.txn.constraint;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
@@ -155,7 +157,7 @@ final class ReferenceChecks {
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
         TableVersion table = statement.confirmed().table(rows.table().id());
-        return table != null && table.rows().get(found.key()) == found.row();
+        return table != null && sameVersion(table.rows().get(found.key()), found.row());
     }
 
     /**

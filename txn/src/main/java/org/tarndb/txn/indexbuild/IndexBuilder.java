@@ -1,5 +1,7 @@
 package org.tarndb.txn.indexbuild;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -278,6 +280,6 @@ final class IndexBuilder {
     private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {
         TableVersion table = version.table(index.tableId());
         byte[] row = state.rows().get(rowKey);
-        return table != null && row != null && table.rows().get(rowKey) == row;
+        return table != null && row != null && sameVersion(table.rows().get(rowKey), row);
     }
 }

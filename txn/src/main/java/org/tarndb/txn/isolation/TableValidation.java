@@ -1,5 +1,7 @@
 package org.tarndb.txn.isolation;
 
+import static org.tarndb.storage.codec.RowLayout.sameVersion;
+
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +159,7 @@ final class TableValidation {
         Cursor<byte[]> read = before.cursor(range);
         while (read.next()) {
             byte[] rowKey = index.rowKey(read);
-            if (from.rows().get(rowKey) != to.rows().get(rowKey)) {
+            if (!sameVersion(from.rows().get(rowKey), to.rows().get(rowKey))) {
                 throw conflict(index, read.key());
             }
         }

@@ -10,7 +10,7 @@ public interface RowCursor {
     /** Returns the row key, which must not be modified. */
     byte[] key();
 
-    /** Returns the encoded row, which must not be modified. Its identity is used to detect concurrent updates. */
+    /** Returns the encoded row, which must not be modified. */
     byte[] row();
 
     /**

@@ -6,12 +6,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 
 /**
- * The rows whose bytes differ between two table versions, in key order. Callers iterate several times, so a small
+ * The rows whose values differ between two table versions, in key order. Callers iterate several times, so a small
  * result is cached; a large one is recomputed to bound memory use. Not thread-safe.
  */
 final class Differences {
@@ -23,11 +24,13 @@ final class Differences {
 
     private final Tree<byte[]> before;
     private final Tree<byte[]> after;
+    private final RowLayout layout;
     /** Null if there are too many differences to cache. */
     private final @Nullable List<Difference> cached;
 
     /** Diffs the trees up to the cache limit, calling {@code check} for each difference. */
-    Differences(Tree<byte[]> before, Tree<byte[]> after, Runnable check) {
+    Differences(Tree<byte[]> before, Tree<byte[]> after, RowLayout layout, Runnable check) {
+        this.layout = layout;
         this.before = before;
         this.after = after;
         this.cached = collect(new DiffIterator(Tree.diff(before, after)), check);
@@ -43,6 +46,12 @@ final class Differences {
             check.run();
         }
         return collected;
+    }
+
+    /** Returns whether the row with a key was deleted or received different values. */
+    boolean isReplaced(byte[] key) {
+        byte[] old = before.get(key);
+        return old != null && !layout.sameValues(old, after.get(key));
     }
 
     Iterator<Difference> all() {
@@ -82,7 +91,7 @@ final class Differences {
     }
 
     /** An iterator over a tree diff that skips no-op updates. */
-    private static final class DiffIterator implements Iterator<Difference> {
+    private final class DiffIterator implements Iterator<Difference> {
         private final DiffCursor<byte[]> cursor;
         private @Nullable Difference next;
 
@@ -95,7 +104,7 @@ final class Differences {
             while (next == null && cursor.next()) {
                 byte[] before = cursor.before();
                 byte[] after = cursor.after();
-                if (!Arrays.equals(before, after)) {
+                if (!layout.sameValues(before, after)) {
                     next = new Difference(cursor.key(), before, after);
                 }
             }

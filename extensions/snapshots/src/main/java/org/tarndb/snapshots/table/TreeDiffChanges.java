@@ -1,7 +1,6 @@
 package org.tarndb.snapshots.table;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -34,8 +33,7 @@ import org.tarndb.txn.snapshot.RunStatus;
  * differences. For other files, each key is looked up in both trees.
  */
 final class TreeDiffChanges implements Changes {
-    private final Tree<byte[]> before;
-    private final Tree<byte[]> after;
+
     private final RowConverter rows;
     private final KeyCodec codec;
     private final FileLayout layout;
@@ -60,8 +58,7 @@ final class TreeDiffChanges implements Changes {
             PartitionSpec spec,
             SnapshotFiles files,
             TableProgress progress) {
-        this.before = before;
-        this.after = source.rows();
+
         this.rows = source.converter();
         this.codec = source.table().keyCodec();
         this.layout = layout;
@@ -70,7 +67,7 @@ final class TreeDiffChanges implements Changes {
         this.files = files;
         this.progress = progress;
         progress.begin(PublishPhase.COMPARING, RunStatus.UNKNOWN);
-        this.differences = new Differences(before, after, progress::check);
+        this.differences = new Differences(before, source.rows(), source.table().layout(), progress::check);
         count();
     }
 
@@ -169,9 +166,7 @@ final class TreeDiffChanges implements Changes {
     private void addInAnyOrder(ParquetTableReader reader, BitSet deleted) {
         while (reader.next()) {
             progress.check();
-            byte[] key = rows.keyOf(reader.row());
-            byte[] published = before.get(key);
-            if (published != null && !Arrays.equals(published, after.get(key))) {
+            if (differences.isReplaced(rows.keyOf(reader.row()))) {
                 deleted.set(Math.toIntExact(reader.position()));
             }
         }

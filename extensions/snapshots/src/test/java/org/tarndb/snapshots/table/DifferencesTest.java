@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.ByteBuffer;
@@ -15,13 +14,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.table.Differences.Difference;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.storage.tree.TreeEditor;
+import org.tarndb.storage.type.SqlType;
 
 class DifferencesTest {
     private static final int RANGES = 30;
+    private static final RowLayout LAYOUT = new RowLayout(List.of(SqlType.TEXT));
 
     /** Returns change counts below and above the cache limit. */
     static Stream<Arguments> cases() {
@@ -47,7 +49,7 @@ class DifferencesTest {
         for (int i = 0; i < changes; i++) {
             change(editor, random.nextInt(ids), random.nextInt(4));
         }
-        Differences differences = new Differences(first, editor.build(), () -> {});
+        Differences differences = new Differences(first, editor.build(), LAYOUT, () -> {});
         assertEquals(expected(0, ids), describe(differences.all()), "seed " + seed);
         for (int i = 0; i < RANGES; i++) {
             int from = random.nextInt(ids);
@@ -66,7 +68,7 @@ class DifferencesTest {
             editor.remove(key(id));
             after.remove(id);
         } else if (kind == 1 && row != null) {
-            editor.put(key(id), bytes(row)); // an update that changes nothing
+            editor.put(key(id), LAYOUT.stamp(bytes(row), 1, id)); // an update that changes nothing
         } else {
             editor.put(key(id), bytes("new " + kind));
             after.put(id, "new " + kind);
@@ -78,7 +80,7 @@ class DifferencesTest {
     }
 
     private static byte[] bytes(String row) {
-        return row.getBytes(UTF_8);
+        return LAYOUT.encode(new Object[] {row});
     }
 
     private List<String> expected(int from, int to) {
@@ -101,6 +103,6 @@ class DifferencesTest {
     }
 
     private static @Nullable String text(byte @Nullable [] row) {
-        return row == null ? null : new String(row, UTF_8);
+        return row == null ? null : (String) LAYOUT.get(row, 0);
     }
 }
