@@ -12,8 +12,6 @@ transactionModes
 transactionMode
     : ISOLATION LEVEL isolationLevel
     | READ (ONLY | WRITE)
-    | SYNCHRONOUS
-    | ASYNCHRONOUS
     | DURABILITY (SYNC | INTERVAL | OFF)
     ;
 

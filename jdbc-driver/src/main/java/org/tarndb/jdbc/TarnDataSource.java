@@ -5,12 +5,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Properties;
-import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
@@ -21,7 +19,7 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
     private volatile @Nullable String url;
     private volatile @Nullable String user;
     private volatile @Nullable String password;
-    private volatile UnaryOperator<ConnectionSettings> customizer = UnaryOperator.identity();
+
     private volatile @Nullable PrintWriter logWriter;
     private volatile int loginTimeoutSeconds;
 
@@ -53,14 +51,6 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
         this.password = password;
     }
 
-    /**
-     * Sets a function that adjusts the settings of each new connection. Use it for settings that a URL cannot express,
-     * for example {@code settings -> settings.withQuorum(quorum)}.
-     */
-    public void setSettingsCustomizer(UnaryOperator<ConnectionSettings> customizer) {
-        this.customizer = customizer;
-    }
-
     @Override
     public Connection getConnection() throws SQLException {
         return getConnection(user, password);
@@ -79,7 +69,7 @@ public final class TarnDataSource implements JdbcWrapper, DataSource {
         if (userPassword != null) {
             properties.setProperty("password", userPassword);
         }
-        return TarnDriver.open(target, properties, customizer);
+        return TarnDriver.open(target, properties);
     }
 
     @Override

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Arrays;
 import java.util.Properties;
-import java.util.function.UnaryOperator;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
@@ -43,13 +42,12 @@ public final class TarnDriver implements Driver {
      */
     @Override
     public @Nullable Connection connect(@Nullable String url, @Nullable Properties properties) throws SQLException {
-        return url != null && acceptsURL(url) ? open(url, properties, UnaryOperator.identity()) : null;
+        return url != null && acceptsURL(url) ? open(url, properties) : null;
     }
 
-    static Connection open(String url, @Nullable Properties properties, UnaryOperator<ConnectionSettings> customizer)
-            throws SQLException {
+    static Connection open(String url, @Nullable Properties properties) throws SQLException {
         try {
-            ConnectionSettings settings = customizer.apply(parseUrl(url, properties));
+            ConnectionSettings settings = parseUrl(url, properties);
             Session session = SESSIONS.open(settings);
             try {
                 return new TarnConnection(settings, session);

@@ -255,6 +255,11 @@ public final class Database implements AutoCloseable {
         return runtime.publications;
     }
 
+    /** Returns whether this node leads its cluster. Always true for a database that is not replicated. */
+    public boolean isLeader() {
+        return runtime.pipeline.isLeader();
+    }
+
     CommitPipeline pipeline() {
         return runtime.pipeline;
     }

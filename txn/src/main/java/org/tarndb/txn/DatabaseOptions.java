@@ -1,18 +1,15 @@
 package org.tarndb.txn;
 
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.quorum.Quorum;
 
 /**
  * The configuration of an open database. Timeouts are capped at one year.
  *
  * @param sync when journal records are forced to disk
  * @param lockTimeout how long a statement waits for a lock or a prepared commit; zero fails immediately
- * @param limboTimeout how long a synchronous commit waits for the quorum before rolling back; must be positive
- * @param quorum the quorum for synchronous commits, or null to treat them as asynchronous
+ * @param limboTimeout how long a commit in a cluster waits for a quorum; must be positive
  * @param checkpointJournalBytes the journal size that always triggers a checkpoint; must be positive
  * @param memoryLimitBytes the limit for write sets, locks and the version history; must be positive
  * @param externalAccess the policy under which publications run in the background
@@ -21,7 +18,7 @@ public record DatabaseOptions(
         SyncPolicy sync,
         Duration lockTimeout,
         Duration limboTimeout,
-        @Nullable Quorum quorum,
+
         long checkpointJournalBytes,
         long memoryLimitBytes,
         ExternalAccess externalAccess) {
@@ -50,7 +47,6 @@ public record DatabaseOptions(
                 SyncPolicy.SYNC,
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(5),
-                null,
                 64L << 20,
                 Runtime.getRuntime().maxMemory() / 4,
                 ExternalAccess.NONE);
@@ -58,35 +54,28 @@ public record DatabaseOptions(
 
     public DatabaseOptions withSync(SyncPolicy newSync) {
         return new DatabaseOptions(
-                newSync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                newSync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withLockTimeout(Duration timeout) {
         return new DatabaseOptions(
-                sync, timeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                sync, timeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withLimboTimeout(Duration timeout) {
         return new DatabaseOptions(
-                sync, lockTimeout, timeout, quorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
-    }
-
-    public DatabaseOptions withQuorum(@Nullable Quorum newQuorum) {
-        return new DatabaseOptions(
-                sync, lockTimeout, limboTimeout, newQuorum, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                sync, lockTimeout, timeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withCheckpointJournalBytes(long bytes) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, quorum, bytes, memoryLimitBytes, externalAccess);
+        return new DatabaseOptions(sync, lockTimeout, limboTimeout, bytes, memoryLimitBytes, externalAccess);
     }
 
     public DatabaseOptions withMemoryLimitBytes(long bytes) {
-        return new DatabaseOptions(
-                sync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, bytes, externalAccess);
+        return new DatabaseOptions(sync, lockTimeout, limboTimeout, checkpointJournalBytes, bytes, externalAccess);
     }
 
     public DatabaseOptions withExternalAccess(ExternalAccess access) {
-        return new DatabaseOptions(
-                sync, lockTimeout, limboTimeout, quorum, checkpointJournalBytes, memoryLimitBytes, access);
+        return new DatabaseOptions(sync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, access);
     }
 }

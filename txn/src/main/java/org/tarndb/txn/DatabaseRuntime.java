@@ -16,10 +16,10 @@ import org.tarndb.storage.journal.JournalOptions;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.commit.QuorumOptions;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
@@ -28,7 +28,6 @@ import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.indexbuild.RunningBuilds;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.recovery.Recovery;
@@ -50,7 +49,7 @@ final class DatabaseRuntime {
     final PublicationService publications;
 
     final @Nullable Journal journal;
-    private final @Nullable Quorum quorum;
+    final Peers peers = Peers.NONE;
     final @Nullable Checkpointer checkpointer;
     final @Nullable DatabaseFiles files;
     final List<String> recoveryWarnings;
@@ -69,7 +68,7 @@ final class DatabaseRuntime {
         ConfirmedState initial = stored == null
                 ? ConfirmedState.of(DatabaseVersion.empty())
                 : stored.recovered().state();
-        List<Long> undecided = stored == null ? List.of() : stored.recovered().undecided();
+
         DatabaseVersion version = initial.version();
         this.name = name;
         this.env = env;
@@ -79,9 +78,7 @@ final class DatabaseRuntime {
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
         this.memory = new MemoryAccount(options.memoryLimitBytes());
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
-        this.quorum = options.quorum();
-        QuorumOptions quorumOptions =
-                new QuorumOptions(quorum, options.limboTimeout().toNanos(), env.clock());
+
         RunningBuilds running = new RunningBuilds();
         this.publications = Snapshots.attach(new PublicationService.Source(
                 name,
@@ -94,21 +91,17 @@ final class DatabaseRuntime {
                 this::confirmedVersion,
                 this::tipCsn,
                 memory));
-        this.pipeline = new CommitPipeline(initial, journal, quorumOptions, confirmed -> {
-            history.onConfirmed(confirmed);
-            running.onConfirmed(confirmed);
-            publications.onConfirmed(confirmed);
-        });
+        this.pipeline = new CommitPipeline(
+                initial, journal, env.clock(), epoch, options.limboTimeout().toNanos(), confirmed -> {
+                    history.onConfirmed(confirmed);
+                    running.onConfirmed(confirmed);
+                    publications.onConfirmed(confirmed);
+                });
 
-        if (quorum != null) { // Started first, so that nothing needs stopping if it fails.
-            quorum.start(pipeline::acknowledge);
-        }
         if (journal != null) {
             journal.start(pipeline);
         }
-        if (!undecided.isEmpty()) {
-            pipeline.rollBackUndecided(undecided.get(0), initial.lastCsn());
-        }
+
         this.checkpointer = journal == null || stored == null
                 ? null
                 : new Checkpointer(env, pipeline, stored.checkpoints(), journal, options.checkpointJournalBytes());
@@ -122,7 +115,7 @@ final class DatabaseRuntime {
                         : SortFiles.in(env.files(), files.temporaryDirectory()),
                 memory);
         this.context = new TransactionContext(
-                env, epoch, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
+                env, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
         TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
@@ -147,7 +140,7 @@ final class DatabaseRuntime {
 
     /**
      * Starts a recovered database as its writer: begins a new transaction ID epoch, opens the journal for appending,
-     * rolls back undecided commits, and resumes background work. On success the runtime owns the directory lock.
+     * and resumes background work. On success the runtime owns the directory lock.
      */
     static DatabaseRuntime startWriter(
             RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions) {
@@ -182,8 +175,7 @@ final class DatabaseRuntime {
             awaitPrepared();
             closeCheckpointer(journalHealthy);
         } finally {
-            try (files;
-                    quorum) {
+            try (files) {
                 closeJournal(journalHealthy);
             } finally {
                 Snapshots.release(env);

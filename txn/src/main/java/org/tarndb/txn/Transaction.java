@@ -6,9 +6,9 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
@@ -32,7 +32,7 @@ public final class Transaction {
 
     private final TransactionContext context;
     private final TransactionState state;
-    private CommitMode commitMode = CommitMode.DEFAULT;
+    private Durability durability = Durability.DEFAULT;
 
     private boolean registered;
     private boolean writing;
@@ -76,12 +76,12 @@ public final class Transaction {
     }
 
     /** Sets the guarantees that {@link #commit} waits for. */
-    public void setCommitMode(CommitMode mode) {
-        commitMode = mode;
+    public void setDurability(Durability durability) {
+        this.durability = durability;
     }
 
-    public CommitMode commitMode() {
-        return commitMode;
+    public Durability durability() {
+        return durability;
     }
 
     /** Returns whether the transaction has neither committed nor rolled back. */
@@ -218,7 +218,7 @@ public final class Transaction {
     }
 
     /**
-     * Commits and waits for the durability that the commit mode requires. The transaction ends even on failure.
+     * Commits and waits for the requested durability. The transaction ends even on failure.
      *
      * @throws TarnException OUTCOME_UNKNOWN if only recovery can determine the outcome. After any other error, such as
      *     SERIALIZATION_FAILURE, a constraint violation or COMMIT_ROLLED_BACK, the changes are rolled back.
@@ -260,6 +260,7 @@ public final class Transaction {
 
     /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
     private PendingCommit prepareChanges() {
+        context.pipeline.awaitCapacity(context.env.waits());
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
@@ -270,7 +271,7 @@ public final class Transaction {
                 commitTimeWriter().checkLateConstraints(late);
             }
             try {
-                return context.pipeline.prepare(state.changes(), commitMode, state, state.reads(), checked);
+                return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
             } catch (LateForeignKeys.AddedException e) {
                 known = checked;
             }

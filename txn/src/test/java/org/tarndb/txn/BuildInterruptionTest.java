@@ -21,28 +21,25 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.indexbuild.BuildWait;
 import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.txn.quorum.LocalQuorum;
 
 /**
  * Applies a shutdown, crash, cancellation or drop at every stage of a build, using simulated files and virtual time.
- * Stages that wait for a synchronous commit are tested with both of its outcomes.
+ * Stages that wait for a prepared commit are tested with both of its outcomes.
  */
 class BuildInterruptionTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration JOURNAL_RETRY = Duration.ofSeconds(5);
     private static final BuildSettings ONE_ROW_PER_SECOND = BuildSettings.DEFAULT.withMaxRowsPerSecond(1);
     private static final long ROWS = 3000;
     private static final long CHANGES = 200;
-    /** The primary key of the row that the synchronous transaction inserts. */
+    /** The primary key of the row that the undecided transaction inserts. */
     private static final long NEW_ROW = 100_000;
 
     private enum Stage {
@@ -72,18 +69,18 @@ class BuildInterruptionTest {
     }
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
-    private LocalQuorum quorum = new LocalQuorum(1, 1);
+
     private @Nullable Call<IndexBuild> registration;
     private @Nullable Call<?> undecided;
     private @Nullable Call<?> drop;
     private boolean isRegistered;
 
     private TestDatabase open(boolean held) {
-        quorum = new LocalQuorum(1, 1);
+
         return TestDatabase.onFiles(
                 1,
                 files,
-                DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(TIMEOUT),
+                DatabaseOptions.defaults(),
                 BuildOptions.DEFAULT,
                 name -> held && name.startsWith("tarn-build"));
     }
@@ -91,11 +88,12 @@ class BuildInterruptionTest {
     static Stream<Arguments> cases() {
         return Stream.of(Stage.values())
                 .flatMap(stage -> Stream.of(Event.values())
-                        .filter(event -> stage != Stage.REGISTERING
-                                || event != Event.DROP_INDEX) // During registration the index is not visible, so
-                        // it cannot be dropped.
-                        // CANCEL_AND_CLOSE is skipped if a commit is undecided, because closing would also roll
-                        // back the index removal.
+                        .filter(
+                                event -> stage != Stage.REGISTERING
+                                        || event
+                                                != Event
+                                                        .DROP_INDEX) // During registration the index is not visible, so
+                                                                     // it cannot be dropped.
                         .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
                         .flatMap(event -> stage.hasUndecided()
                                 ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))
@@ -136,7 +134,7 @@ class BuildInterruptionTest {
         TestDatabase reopened = open(false);
         isRegistered = false;
         if (event == Event.CLOSE || event == Event.CRASH || event == Event.KILL) {
-            finishResumedBuild(reopened, stage, confirmed);
+            finishResumedBuild(reopened, stage);
         } else {
             assertEquals(0, reopened.database.builds().statuses().size(), "no build should resume");
             assertEquals(isKept(stage, event, confirmed), reopened.indexExists("I"));
@@ -158,7 +156,7 @@ class BuildInterruptionTest {
 
     private void advanceTo(TestDatabase db, Stage stage) {
         if (stage == Stage.REGISTERING) {
-            commitSynchronously(db, NEW_ROW, NEW_ROW);
+            prepare(db, NEW_ROW, NEW_ROW);
         }
         BuildSettings settings = stage == Stage.THROTTLED ? ONE_ROW_PER_SECOND : BuildSettings.DEFAULT;
         registration = db.scheduler
@@ -173,8 +171,8 @@ class BuildInterruptionTest {
                 IndexBuild build = build(db);
                 db.run("PAUSE", () -> build.alter(before -> before.withPaused(true), Cancellation.never()));
             }
-            case WAITING_FOR_DUPLICATE -> commitSynchronously(db, NEW_ROW, 1);
-            case ACTIVATING -> commitSynchronously(db, NEW_ROW, NEW_ROW);
+            case WAITING_FOR_DUPLICATE -> prepare(db, NEW_ROW, 1);
+            case ACTIVATING -> prepare(db, NEW_ROW, NEW_ROW);
             case READING -> stopAt(db, status -> status.rowsDone() > 0);
             case CATCHING_UP -> {
                 stopAt(db, status -> status.rowsDone() > 0);
@@ -245,14 +243,14 @@ class BuildInterruptionTest {
         db.load(pairs);
     }
 
-    private void commitSynchronously(TestDatabase db, long a, long b) {
+    private void prepare(TestDatabase db, long a, long b) {
         Transaction transaction = db.begin();
-        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, true));
-        Actor actor = db.scheduler.actor("synchronous");
+        db.scheduler.background("tarn journal").hold();
+        Actor actor = db.scheduler.actor("writer");
         actor.call(() -> db.insert(transaction, a, b)).result();
         undecided = actor.call(transaction::commit);
         db.scheduler.runUntilIdle();
-        assertTrue(undecided.isBlocked(), "the commit must wait for the quorum");
+        assertTrue(undecided.isBlocked(), "the commit must wait for the journal");
     }
 
     private static IndexBuild build(TestDatabase db) {
@@ -275,16 +273,12 @@ class BuildInterruptionTest {
         db.scheduler.runUntilIdle();
     }
 
-    /** Closes the database, which must finish without time passing or the quorum responding. */
+    /** Closes the database, which must finish without time passing. */
     private void close(TestDatabase db) {
         Call<?> closing = db.scheduler.actor("close").call(db.database::close);
         releaseBuildThread(db);
+        decide(db, true);
         closing.result();
-        if (undecided != null && !(undecided.isDone() && undecided.failure() == null)) {
-            assertEquals(
-                    ErrorCode.COMMIT_ROLLED_BACK,
-                    undecided.failure(TarnException.class).code());
-        }
         Call<IndexBuild> creating = registration;
         if (creating != null && creating.failure() != null) {
             creating.failure(TarnException.class);
@@ -318,12 +312,13 @@ class BuildInterruptionTest {
         if (undecided == null) {
             return;
         }
-        if (confirmed) {
-            quorum.acknowledge(0, quorum.appendedCsn());
-        } else {
-            db.scheduler.advance(TIMEOUT.toNanos());
+        if (!confirmed) {
+            files.fail(SimulatedFileSystem.Operation.WRITE, "**/journal/*", 0, 1, SimulatedFileSystem.Fault.DISK_FULL);
         }
+        db.scheduler.background("tarn journal").release();
         releaseBuildThread(db);
+        db.scheduler.advance(JOURNAL_RETRY.toNanos());
+        db.scheduler.runUntilIdle();
         if (confirmed) {
             undecided.result();
         } else {
@@ -370,14 +365,9 @@ class BuildInterruptionTest {
 
     // Checking after the restart
 
-    private void finishResumedBuild(TestDatabase db, Stage stage, boolean confirmed) {
+    private void finishResumedBuild(TestDatabase db, Stage stage) {
         db.scheduler.runUntilIdle();
-        if (confirmed) {
-            quorum.acknowledge(0, quorum.appendedCsn());
-        } else {
-            db.scheduler.advance(TIMEOUT.toNanos());
-        }
-        db.scheduler.runUntilIdle();
+
         IndexBuild build = db.database.builds().find(BuildFixture.INDEX);
         if (build != null) {
             assertTrue(
@@ -393,8 +383,9 @@ class BuildInterruptionTest {
             assertNull(db.database.builds().find(BuildFixture.INDEX), "its registration was rolled back");
             return;
         }
-        BuildStatus status = db.database.builds().statuses().get(0);
-        assertEquals(duplicates ? BuildPhase.FAILED : BuildPhase.DONE, status.phase(), status::toString);
+        for (BuildStatus status : db.database.builds().statuses()) {
+            assertEquals(duplicates ? BuildPhase.FAILED : BuildPhase.DONE, status.phase(), status::toString);
+        }
         assertEquals(!duplicates, db.indexExists("I"));
         if (!duplicates) {
             Set<String> expected = new TreeSet<>();

@@ -56,7 +56,7 @@ final class ModelRun {
     private final Random random;
     private final boolean onFiles;
     private final SyncPolicy policy;
-    private final boolean hasQuorum;
+
     private final BuildOptions buildOptions;
     private final ModelVersions model = new ModelVersions();
     private final List<String> trace = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ModelRun {
     private TestDatabase db;
     private ModelBuild build;
     private ModelDisk disk;
-    private ModelQuorum quorum = new ModelQuorum();
+
     private boolean journalFailed;
     private int actors;
 
@@ -74,7 +74,7 @@ final class ModelRun {
         this.random = new Random(seed);
         this.onFiles = random.nextBoolean();
         this.policy = POLICIES.get(random.nextInt(POLICIES.size()));
-        this.hasQuorum = random.nextBoolean();
+
         this.buildOptions = BuildOptions.DEFAULT.withStepRows(1 + random.nextInt(3));
         this.db = open();
         this.build = new ModelBuild(db, model, buildOptions);
@@ -91,15 +91,13 @@ final class ModelRun {
     }
 
     private TestDatabase open() {
-        quorum = new ModelQuorum();
+
         // A small journal limit triggers automatic checkpoints.
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withSync(policy)
                 .withLockTimeout(LOCK_TIMEOUT)
                 .withCheckpointJournalBytes(2_000);
-        if (hasQuorum) {
-            options = options.withQuorum(quorum.quorum()).withLimboTimeout(ModelQuorum.TIMEOUT);
-        }
+
         if (onFiles) {
             return TestDatabase.onYieldingFiles(random.nextLong(), files, options, buildOptions, HELD_THREADS);
         }
@@ -135,8 +133,6 @@ final class ModelRun {
         int choice = random.nextInt(100);
         if (choice < 50) {
             transactionEvent();
-        } else if (choice < 53) {
-            log(quorum.event(random));
         } else if (choice < 70) {
             journalEvent();
         } else if (choice < 90) {
@@ -168,7 +164,7 @@ final class ModelRun {
             Durability durability = DURABILITIES.get(random.nextInt(DURABILITIES.size()));
             ModelTransaction transaction =
                     new ModelTransaction(db, model, db.scheduler.actor("T" + ++actors), isolation);
-            transaction.setCommitMode(durability, policy, hasQuorum && random.nextInt(3) == 0);
+            transaction.setDurability(durability, policy);
             transactions.add(transaction);
             log("T" + actors + " begins, " + isolation + ", durability " + durability);
             return;
@@ -301,10 +297,10 @@ final class ModelRun {
             crashWhileClosing();
         } else if (choice < 29) {
             log("crash");
-            restart(files.crash(random.nextLong()), model.possibleAfterCrash(quorum));
+            restart(files.crash(random.nextLong()), model.possibleAfterCrash());
         } else if (choice < 30) {
             log("kill");
-            restart(files.kill(), model.possibleAfterKill(quorum), model.possibleAfterCrash(quorum));
+            restart(files.kill(), model.possibleAfterKill(), model.possibleAfterCrash());
         } else {
             failDisk();
         }
@@ -320,8 +316,8 @@ final class ModelRun {
         }
         closing.failure();
         confirm();
-        List<Map<Long, Object>> possible = model.possibleAfterCrash(quorum);
-        mirrorRollbacks(true);
+        List<Map<Long, Object>> possible = model.possibleAfterCrash();
+
         restart(files.crash(random.nextLong()), possible);
     }
 
@@ -338,8 +334,8 @@ final class ModelRun {
         journalFailed = db.database.writeError() != null;
         if (journalFailed) {
             confirm();
-            List<Map<Long, Object>> unknownAfterCrash = model.possibleAfterCrash(quorum);
-            List<Map<Long, Object>> unknownAfterKill = model.possibleAfterKill(quorum);
+            List<Map<Long, Object>> unknownAfterCrash = model.possibleAfterCrash();
+            List<Map<Long, Object>> unknownAfterKill = model.possibleAfterKill();
             transactions.forEach(ModelTransaction::onCascadingRollback);
             db.scheduler.runUntilIdle();
             boolean unknown = transactions.stream()
@@ -352,12 +348,12 @@ final class ModelRun {
             }
             files.clearFaults();
             if (crash) {
-                restart(files.crash(random.nextLong()), unknown ? unknownAfterCrash : model.possibleAfterCrash(quorum));
+                restart(files.crash(random.nextLong()), unknown ? unknownAfterCrash : model.possibleAfterCrash());
             } else {
                 restart(
                         files,
                         unknown ? unknownAfterKill : List.of(model.confirmed()),
-                        unknown ? unknownAfterCrash : model.possibleAfterCrash(quorum));
+                        unknown ? unknownAfterCrash : model.possibleAfterCrash());
             }
         } else {
             if (db.database.pipeline().tip().csn() < tipCsn) {
@@ -374,13 +370,10 @@ final class ModelRun {
         Call<?> closing = db.scheduler.actor("close").submit(db.database::close);
         disk.releaseThreads();
         build.releaseThread();
-        for (int i = 0; i < 10 && !closing.isDone(); i++) {
-            db.scheduler.runUntilIdle();
-            quorum.acknowledgeAll();
-        }
+        db.scheduler.runUntilIdle();
         closing.result();
         confirm();
-        mirrorRollbacks(true);
+
         transactions.forEach(ModelTransaction::poll);
         assertEquals(List.of(), model.limbo(), "no commit may be pending after shutdown");
     }
@@ -443,16 +436,10 @@ final class ModelRun {
         }
     }
 
-    private void mirrorRollbacks(boolean undecidable) {
-        if (quorum.mirrorRollbacks(db, model, undecidable)) {
-            transactions.forEach(ModelTransaction::onCascadingRollback);
-        }
-    }
-
     private void afterEvent() {
         db.scheduler.runUntilIdle();
         confirm();
-        mirrorRollbacks(journalFailed);
+
         for (ModelTransaction transaction : List.copyOf(transactions)) {
             Boolean succeeded = transaction.commitSucceeded();
             if (succeeded != null) {
@@ -495,7 +482,6 @@ final class ModelRun {
                 db.journal.rejectPending();
             } else {
                 db.journal.acknowledgeAll();
-                quorum.acknowledgeAll();
             }
             build.releaseThread();
             afterEvent();

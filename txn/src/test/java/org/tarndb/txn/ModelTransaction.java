@@ -20,7 +20,6 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -74,7 +73,7 @@ final class ModelTransaction {
 
     private boolean queried;
     private boolean syncOnCommit;
-    private boolean synchronous;
+
     private boolean lockTimeoutElapsed;
     private boolean canceled;
 
@@ -87,9 +86,8 @@ final class ModelTransaction {
         this.snapshot = model.confirmed();
     }
 
-    void setCommitMode(Durability durability, SyncPolicy policy, boolean waitsForQuorum) {
-        synchronous = waitsForQuorum;
-        transaction.setCommitMode(new CommitMode(durability, waitsForQuorum));
+    void setDurability(Durability durability, SyncPolicy policy) {
+        transaction.setDurability(durability);
         syncOnCommit = (durability == Durability.DEFAULT ? policy.durability() : durability) == Durability.SYNC;
     }
 
@@ -338,7 +336,7 @@ final class ModelTransaction {
             before.forEach((a, original) ->
                     assertEquals(original, tip.getOrDefault(a, ABSENT), "lost update of row " + a + " by " + actor));
             checkSerial(tip);
-            model.prepare(csn, synchronous, db.scheduler.nanoTime(), changes);
+            model.prepare(csn, changes);
         }
     }
 

@@ -15,7 +15,7 @@ final class ModelVersions {
 
     static final Object NULL = "NULL";
 
-    record Prepared(long csn, boolean synchronous, long preparedNanos, Map<Long, Object> rows) {}
+    record Prepared(long csn, Map<Long, Object> rows) {}
 
     private Map<Long, Object> confirmed = new TreeMap<>();
     private final List<Prepared> limbo = new ArrayList<>();
@@ -60,8 +60,8 @@ final class ModelVersions {
         return changed;
     }
 
-    void prepare(long csn, boolean synchronous, long nowNanos, Map<Long, Object> changes) {
-        limbo.add(new Prepared(csn, synchronous, nowNanos, apply(tip(), changes)));
+    void prepare(long csn, Map<Long, Object> changes) {
+        limbo.add(new Prepared(csn, apply(tip(), changes)));
     }
 
     void confirmUpTo(long csn) {
@@ -87,21 +87,20 @@ final class ModelVersions {
     }
 
     /**
-     * Returns the allowed states after a process kill: the confirmed version plus any prefix of the prepared commits
-     * that ends before the first one lacking a quorum decision.
+     * Returns the allowed states after a process kill: the confirmed version plus any prefix of the prepared commits.
      */
-    List<Map<Long, Object>> possibleAfterKill(ModelQuorum quorum) {
+    List<Map<Long, Object>> possibleAfterKill() {
         List<Map<Long, Object>> possible = new ArrayList<>();
         possible.add(confirmed);
-        limbo.stream().takeWhile(quorum::hasDecided).forEach(prepared -> possible.add(prepared.rows()));
+        limbo.forEach(prepared -> possible.add(prepared.rows()));
         return possible;
     }
 
     /** Returns the allowed states after a power failure, which may also lose commits that were not durable. */
-    List<Map<Long, Object>> possibleAfterCrash(ModelQuorum quorum) {
+    List<Map<Long, Object>> possibleAfterCrash() {
         List<Map<Long, Object>> possible = new ArrayList<>(
                 history.tailMap(history.floorKey(durableCsn), true).values());
-        possible.addAll(possibleAfterKill(quorum));
+        possible.addAll(possibleAfterKill());
         return possible;
     }
 

@@ -23,10 +23,10 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -352,7 +352,7 @@ class OnlineForeignKeyTest {
             fixture.enforce();
             assertThrows(
                     LateForeignKeys.AddedException.class,
-                    () -> fixture.db.database.pipeline().prepare(changes, CommitMode.DEFAULT, null, null, before));
+                    () -> fixture.db.database.pipeline().prepare(changes, Durability.DEFAULT, null, null, before));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             fixture.finish(BuildPhase.DONE);
         }

@@ -14,10 +14,8 @@ import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
@@ -105,25 +103,6 @@ class ResourceShortageTest {
         assertRolledBack(db, first);
         db.load(4, 4);
         assertRecovers(files, second.failure() == null ? Set.of(1L, 3L, 4L) : Set.of(1L, 4L));
-        db.close();
-    }
-
-    @Test
-    void synchronousCommitFailsIfDiskFillsBeforeDecision() {
-        ModelQuorum quorum = new ModelQuorum();
-        TestDatabase db = open(files, DatabaseOptions.defaults().withQuorum(quorum.quorum()));
-        Transaction transaction = db.begin();
-        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, true));
-        db.insert(transaction, 1, 1L);
-        Call<?> commit = db.scheduler.actor("T").call(transaction::commit);
-        settle(db);
-        fillDisk();
-        quorum.acknowledgeAll();
-        assertRolledBack(db, commit);
-        files.clearFaults();
-        settle(db);
-        db.load(2, 2);
-        assertRecovers(files, Set.of(2L));
         db.close();
     }
 

@@ -328,7 +328,7 @@ public final class TestDatabase implements AutoCloseable {
     public void checkInvariants() {
         long last = Long.MIN_VALUE;
         for (DatabaseVersion version : database.pipeline().openVersions()) {
-            assertTrue(version.csn() > last, "CSNs must increase");
+            assertTrue(version.csn() >= last, "CSNs must not decrease");
             last = version.csn();
             for (TableDef table : version.catalog().tables()) {
                 for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {

@@ -60,7 +60,7 @@ final class FaultyJournal implements Journal {
     }
 
     private static boolean hasPendingBuildStep(@Nullable Database database) {
-        return database != null && database.limbo().stream().anyMatch(LimboEntry::step);
+        return database != null && database.limbo().stream().anyMatch(LimboEntry::local);
     }
 
     @Override

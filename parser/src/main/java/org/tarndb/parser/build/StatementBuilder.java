@@ -410,11 +410,11 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     private TransactionModes modes(@Nullable TransactionModesContext context, Position statementPosition) {
         if (context == null) {
-            return new TransactionModes(null, null, null, null, statementPosition);
+            return new TransactionModes(null, null, null, statementPosition);
         }
         IsolationLevel isolation = null;
         Boolean readOnly = null;
-        Boolean synchronous = null;
+
         TransactionDurability durability = null;
         for (TransactionModeContext mode : context.transactionMode()) {
             if (mode.isolationLevel() != null) {
@@ -423,15 +423,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
             } else if (mode.READ() != null) {
                 rejectDuplicate(mode, readOnly);
                 readOnly = mode.ONLY() != null;
-            } else if (mode.DURABILITY() != null) {
+            } else {
                 rejectDuplicate(mode, durability);
                 durability = durability(mode);
-            } else {
-                rejectDuplicate(mode, synchronous);
-                synchronous = mode.SYNCHRONOUS() != null;
             }
         }
-        return new TransactionModes(isolation, readOnly, synchronous, durability, source.position(context));
+        return new TransactionModes(isolation, readOnly, durability, source.position(context));
     }
 
     private static TransactionDurability durability(TransactionModeContext mode) {

@@ -393,9 +393,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         if (modes.readOnly() != null) {
             clauses.add(modes.readOnly() ? " READ ONLY" : " READ WRITE");
         }
-        if (modes.synchronous() != null) {
-            clauses.add(modes.synchronous() ? " SYNCHRONOUS" : " ASYNCHRONOUS");
-        }
+
         if (modes.durability() != null) {
             clauses.add(" DURABILITY " + modes.durability());
         }

@@ -38,7 +38,10 @@ public enum ConnectionProperty {
     SYNC_INTERVAL("sync_interval", true, "1s", "Maximum delay before a commit is forced to disk with sync=interval"),
     LOCK_TIMEOUT("lock_timeout", true, "10s", "How long a statement waits for a lock before it fails with 55P03"),
     LIMBO_TIMEOUT(
-            "limbo_timeout", true, "5s", "How long a synchronous commit waits for the quorum before it is rolled back"),
+            "limbo_timeout",
+            true,
+            "5s",
+            "How long a commit in a cluster waits for a quorum before it fails with 08007"),
     CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "Journal size that triggers a checkpoint"),
     MEMORY_LIMIT(
             "memory_limit",

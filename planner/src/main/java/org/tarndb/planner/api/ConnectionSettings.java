@@ -3,11 +3,9 @@ package org.tarndb.planner.api;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.quorum.Quorum;
 
 /**
  * The database address and properties for a new session. Immutable. The address and the property values are validated
@@ -19,12 +17,10 @@ public final class ConnectionSettings {
 
     private final String address;
     private final Map<String, String> properties;
-    private final @Nullable Quorum quorum;
 
-    private ConnectionSettings(String address, Map<String, String> properties, @Nullable Quorum quorum) {
+    private ConnectionSettings(String address, Map<String, String> properties) {
         this.address = address;
         this.properties = properties;
-        this.quorum = quorum;
     }
 
     /**
@@ -34,7 +30,7 @@ public final class ConnectionSettings {
      *     one
      */
     public static ConnectionSettings of(String address) {
-        return new ConnectionSettings(address, Map.of(), null);
+        return new ConnectionSettings(address, Map.of());
     }
 
     /**
@@ -63,15 +59,7 @@ public final class ConnectionSettings {
                                     ? null
                                     : "The values are \"" + previous + "\" and \"" + value + "\".");
         }
-        return new ConnectionSettings(address, updated, quorum);
-    }
-
-    /**
-     * Returns a copy with the quorum that synchronous commits wait for. The database takes ownership of the quorum and
-     * closes it. Opening a session fails if the database is already open without this quorum.
-     */
-    public ConnectionSettings withQuorum(Quorum newQuorum) {
-        return new ConnectionSettings(address, properties, newQuorum);
+        return new ConnectionSettings(address, updated);
     }
 
     public String address() {
@@ -80,10 +68,6 @@ public final class ConnectionSettings {
 
     public boolean isInMemory() {
         return address.startsWith(MEMORY_PREFIX);
-    }
-
-    public @Nullable Quorum quorum() {
-        return quorum;
     }
 
     /** Returns whether a property was set explicitly. */

@@ -145,7 +145,7 @@ final class SystemFunctions implements FunctionLibrary {
                 .stable();
         d.scalar(
                         "tarn_transaction_status(id text) -> text",
-                        "[Outcome of a transaction](../guide/synchronous-commit.md).",
+                        "[Outcome of a transaction](../guide/transactions.md).",
                         a -> services(a).transactionStatus(a.text(0)))
                 .volatileResult();
     }

@@ -115,7 +115,7 @@ final class CommandSession implements SessionControl {
     @Override
     public void begin(TransactionModes modes) {
         session.requireAccessMode(modes.readOnly());
-        session.transaction().begin(isolation(modes), modes.readOnly(), modes.synchronous());
+        session.transaction().begin(isolation(modes), modes.readOnly());
         setNextDurability(modes);
     }
 
@@ -147,7 +147,7 @@ final class CommandSession implements SessionControl {
     @Override
     public void setNextModes(TransactionModes modes) {
         session.requireAccessMode(modes.readOnly());
-        session.transaction().setNext(isolation(modes), modes.readOnly(), modes.synchronous());
+        session.transaction().setNext(isolation(modes), modes.readOnly());
         setNextDurability(modes);
     }
 
@@ -168,9 +168,7 @@ final class CommandSession implements SessionControl {
         if (readOnly != null) {
             session.setAccessMode(readOnly);
         }
-        if (modes.synchronous() != null) {
-            session.transaction().setSessionSynchronous(modes.synchronous());
-        }
+
         TransactionDurability durability = modes.durability();
         if (durability != null) {
             session.transaction().setSessionDurability(Durability.valueOf(durability.name()));

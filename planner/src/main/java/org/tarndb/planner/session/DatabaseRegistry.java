@@ -109,9 +109,7 @@ public final class DatabaseRegistry implements SessionFactory {
 
     /** Rejects database-wide settings that differ from those that the database was opened with. */
     private static void requireCompatible(ConnectionSettings current, ConnectionSettings requested) {
-        if (requested.quorum() != null && requested.quorum() != current.quorum()) {
-            throw conflict(requested, "without the requested quorum");
-        }
+
         for (ConnectionProperty property : ConnectionProperty.values()) {
             if (property.isDatabaseWide()
                     && requested.isSet(property)

@@ -46,8 +46,7 @@ record ParsedSettings(
                 .withLockTimeout(parseDuration(settings, ConnectionProperty.LOCK_TIMEOUT))
                 .withLimboTimeout(parseDuration(settings, ConnectionProperty.LIMBO_TIMEOUT))
                 .withCheckpointJournalBytes(parseSize(settings, ConnectionProperty.CHECKPOINT_SIZE))
-                .withMemoryLimitBytes(parseMemoryLimit(settings, ConnectionProperty.MEMORY_LIMIT))
-                .withQuorum(settings.quorum());
+                .withMemoryLimitBytes(parseMemoryLimit(settings, ConnectionProperty.MEMORY_LIMIT));
         return new ParsedSettings(
                 settings.isInMemory() ? null : parseDirectory(settings.address()),
                 options,

@@ -17,7 +17,6 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.status.TransactionId;
@@ -40,11 +39,11 @@ final class SessionTransaction {
     private boolean autoCommit = true;
     private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
     private boolean sessionReadOnly;
-    private @Nullable Boolean sessionSynchronous;
+
     private Durability sessionDurability = Durability.DEFAULT;
     private @Nullable IsolationLevel nextIsolation;
     private @Nullable Boolean nextReadOnly;
-    private @Nullable Boolean nextSynchronous;
+
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
@@ -144,7 +143,7 @@ final class SessionTransaction {
     Durability durability() {
         Transaction transaction = open;
         return transaction != null
-                ? transaction.commitMode().durability()
+                ? transaction.durability()
                 : nextDurability != null ? nextDurability : sessionDurability;
     }
 
@@ -168,23 +167,14 @@ final class SessionTransaction {
         sessionReadOnly = readOnly;
     }
 
-    /** Sets whether commits wait for the quorum. Null defers to the table and database options. */
-    void setSessionSynchronous(@Nullable Boolean synchronous) {
-        requireNotStarted("synchronous commit mode");
-        sessionSynchronous = synchronous;
-    }
-
     /** Sets modes for the next transaction only. A null argument leaves that mode unchanged. */
-    void setNext(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, @Nullable Boolean synchronous) {
+    void setNext(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
         requireNotStarted("transaction modes");
         if (isolation != null) {
             nextIsolation = isolation;
         }
         if (readOnly != null) {
             nextReadOnly = readOnly;
-        }
-        if (synchronous != null) {
-            nextSynchronous = synchronous;
         }
     }
 
@@ -196,13 +186,13 @@ final class SessionTransaction {
     }
 
     /** Opens a transaction block. */
-    void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly, @Nullable Boolean synchronous) {
+    void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
         // In a script, the block takes over the implicit transaction.
         if (inBlock || (open != null && !autoCommit)) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
-        if (isolation != null || readOnly != null || synchronous != null) {
-            setNext(isolation, readOnly, synchronous);
+        if (isolation != null || readOnly != null) {
+            setNext(isolation, readOnly);
         }
         inBlock = true;
     }
@@ -254,9 +244,9 @@ final class SessionTransaction {
             throw abortedError(failure);
         }
         Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
-        Boolean synchronous = nextSynchronous != null ? nextSynchronous : sessionSynchronous;
+
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
-        transaction.setCommitMode(new CommitMode(durability(), synchronous));
+        transaction.setDurability(durability());
         clearNextModes();
         return transaction;
     }
@@ -265,7 +255,7 @@ final class SessionTransaction {
     Transaction beginRetry(Transaction failed) {
         Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
-        transaction.setCommitMode(failed.commitMode());
+        transaction.setDurability(failed.durability());
         implicit = transaction;
         return transaction;
     }
@@ -273,7 +263,7 @@ final class SessionTransaction {
     private void clearNextModes() {
         nextIsolation = null;
         nextReadOnly = null;
-        nextSynchronous = null;
+
         nextDurability = null;
     }
 

@@ -144,7 +144,6 @@ final class MonitoringViews {
                 bigint("csn"),
                 text("transaction_id"),
                 text("kind"),
-                text("is_synchronous"),
                 bigint("age_micros"),
                 bigint("changed_rows"),
                 text("waits_for"));
@@ -156,8 +155,7 @@ final class MonitoringViews {
                     rows.add(row(
                             entry.csn(),
                             transaction == null ? null : transaction.toString(),
-                            transaction != null ? "TRANSACTION" : entry.step() ? "BUILD STEP" : "INDEX",
-                            yesNo(entry.synchronous()),
+                            transaction != null ? "TRANSACTION" : entry.local() ? "LOCAL" : "INDEX",
                             entry.ageNanos() / NANOS_PER_MICRO,
                             entry.rows(),
                             displayName(entry.waitReason())));

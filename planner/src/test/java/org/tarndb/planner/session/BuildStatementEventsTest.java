@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -20,19 +19,20 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
-import org.tarndb.txn.quorum.LocalQuorum;
+import org.tarndb.txn.indexbuild.BuildOptions;
 
 /**
  * Tests every way of ending a waiting CREATE INDEX ONLINE statement in every stage of its build. Where the build waits
- * for a synchronous commit, both outcomes of that commit are tested.
+ * for a prepared commit, both outcomes of that commit are tested.
  */
 class BuildStatementEventsTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
-    private static final Duration LIMBO_TIMEOUT = Duration.ofSeconds(60);
 
     /** Enough rows that a build throttled to one row per second never finishes during a test. */
     private static final int ROWS = 100;
@@ -64,10 +64,11 @@ class BuildStatementEventsTest {
     }
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(5);
-    private final LocalQuorum quorum = new LocalQuorum(1, 1);
+    private final ControlledJournal journal = new ControlledJournal();
     private final InMemoryDatabase db = new InMemoryDatabase(
-            InMemoryDatabase.env(scheduler),
-            DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(LIMBO_TIMEOUT));
+            Database.withJournal(
+                    "test", InMemoryDatabase.env(scheduler), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal),
+            SqlEngine.PlanningPath.SIMPLE_FIRST);
     private final Client client = db.connect();
     private final Client creator = db.connect();
     private final Actor session = scheduler.actor("creator");
@@ -76,6 +77,7 @@ class BuildStatementEventsTest {
 
     @BeforeEach
     void create() {
+        journal.setAutomatic(true);
         client.run("CREATE TABLE t (id INT PRIMARY KEY, v INT)");
         StringBuilder insert = new StringBuilder("INSERT INTO t VALUES (0, 0)");
         for (int i = 1; i < ROWS; i++) {
@@ -135,7 +137,7 @@ class BuildStatementEventsTest {
         Call<?> altered = removeRateLimit;
         if (altered != null
                 && altered.failure()
-                        != null) { // The ALTER was rolled back with the synchronous commit, and by then the build had
+                        != null) { // The ALTER was rolled back with the prepared commit, and by then the build had
             // ended.
             assertEquals(
                     ErrorCode.OBJECT_NOT_IN_STATE,
@@ -154,7 +156,7 @@ class BuildStatementEventsTest {
 
     private Call<?> advanceTo(Stage stage) {
         if (stage == Stage.REGISTERING) {
-            commitSynchronously("INSERT INTO t VALUES (2000, 1)");
+            prepare("INSERT INTO t VALUES (2000, 1)");
         }
         String options = stage == Stage.THROTTLED || stage == Stage.PAUSED ? " WITH (max_rows_per_second = 1)" : "";
         if (stage == Stage.ACTIVATING || stage == Stage.WAITING_FOR_DUPLICATE) {
@@ -168,11 +170,10 @@ class BuildStatementEventsTest {
         return create;
     }
 
-    /** Registers the build, then starts a synchronous commit that the build has to wait for. */
+    /** Registers the build, then starts a prepared commit that the build has to wait for. */
     private Call<?> blockBehindUndecidedCommit(Stage stage) {
         Call<?> create = create(" WITH (max_rows_per_second = 1)");
-        commitSynchronously(
-                stage == Stage.ACTIVATING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
+        prepare(stage == Stage.ACTIVATING ? "INSERT INTO t VALUES (2000, 1)" : "INSERT INTO t VALUES (2000, 10)");
         removeRateLimit = scheduler
                 .actor("alter")
                 .submit(() -> db.connect().run("ALTER INDEX i SET (max_rows_per_second = DEFAULT)"));
@@ -191,15 +192,16 @@ class BuildStatementEventsTest {
         return create;
     }
 
-    private void commitSynchronously(String sql) {
+    private void prepare(String sql) {
+        journal.setAutomatic(false);
         Client writer = db.connect();
-        Call<?> commit = scheduler.actor("synchronous").submit(() -> {
-            writer.run("START TRANSACTION SYNCHRONOUS");
+        Call<?> commit = scheduler.actor("writer").submit(() -> {
+            writer.run("START TRANSACTION");
             writer.run(sql);
             writer.run("COMMIT");
         });
         scheduler.runUntilIdle();
-        assertTrue(commit.isBlocked(), () -> "commit should wait for the quorum: " + commit.failure());
+        assertTrue(commit.isBlocked(), () -> "commit should wait for the journal: " + commit.failure());
         undecided = commit;
     }
 
@@ -209,11 +211,10 @@ class BuildStatementEventsTest {
             return;
         }
         undecided = null;
-        if (confirmed) {
-            quorum.acknowledge(0, quorum.appendedCsn());
-        } else {
-            scheduler.advance(LIMBO_TIMEOUT.toNanos());
+        if (!confirmed) {
+            journal.reject(journal.pendingCsns().get(0));
         }
+        journal.setAutomatic(true);
         scheduler.runUntilIdle();
         if (confirmed) {
             commit.result();
@@ -244,7 +245,7 @@ class BuildStatementEventsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void waitsForUndecidedAlterTable(boolean confirmed) {
-        commitSynchronously("ALTER TABLE t ADD COLUMN w INT DEFAULT 7");
+        prepare("ALTER TABLE t ADD COLUMN w INT DEFAULT 7");
         Call<?> create = create("");
         assertTrue(create.isBlocked());
         assertEquals(

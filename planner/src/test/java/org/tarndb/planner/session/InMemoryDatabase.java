@@ -31,7 +31,11 @@ final class InMemoryDatabase implements AutoCloseable {
     }
 
     private InMemoryDatabase(Env env, DatabaseOptions options, SqlEngine.PlanningPath path) {
-        this.database = Database.openInMemory("test" + NUMBER.incrementAndGet(), env, options);
+        this(Database.openInMemory("test" + NUMBER.incrementAndGet(), env, options), path);
+    }
+
+    InMemoryDatabase(Database database, SqlEngine.PlanningPath path) {
+        this.database = database;
         this.engine = new SqlEngine(database, shutdowns::incrementAndGet, path);
     }
 

@@ -4,13 +4,6 @@ import org.tarndb.storage.error.TarnException;
 
 /** A persistent setting that is changed with {@code SET DATABASE} and stored in the {@link Catalog}. */
 public enum DatabaseProperty {
-    /** Whether commits wait for the quorum by default. Tables and transactions can override this setting. */
-    SYNCHRONOUS {
-        @Override
-        public String validate(String text) {
-            return OptionValues.requireBoolean(name(), text);
-        }
-    },
 
     /** How long a superseded version remains readable, as a day-time interval. */
     RETENTION {

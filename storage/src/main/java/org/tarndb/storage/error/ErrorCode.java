@@ -98,7 +98,7 @@ public enum ErrorCode {
     DEADLOCK_DETECTED(1302, "40P01", true),
     /** A prepared transaction that this transaction depends on was rolled back. */
     DEPENDENCY_ROLLED_BACK(1303, "40001", true),
-    /** The journal or the quorum rejected the prepared transaction. */
+    /** The journal rejected the prepared transaction. */
     COMMIT_ROLLED_BACK(1304, "40000", true),
     LOCK_TIMEOUT(1305, "55P03", true),
     QUERY_CANCELED(1306, "57014", false),

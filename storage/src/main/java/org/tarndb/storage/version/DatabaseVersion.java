@@ -88,6 +88,11 @@ public final class DatabaseVersion {
         return new DatabaseVersion(csn, catalog, positions, tableIds, tables, stamped);
     }
 
+    /** Returns a copy with the CSNs of a version that has the same tables and rows, possibly stored differently. */
+    public DatabaseVersion withCsnsOf(DatabaseVersion other) {
+        return new DatabaseVersion(other.csn, catalog, positions, tableIds, tables, other.rowsCsns);
+    }
+
     public DatabaseVersion withCatalog(Catalog changed) {
         return changed == catalog ? this : new DatabaseVersion(csn, changed, positions, tableIds, tables, rowsCsns);
     }

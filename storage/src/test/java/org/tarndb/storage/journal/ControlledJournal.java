@@ -38,6 +38,15 @@ public final class ControlledJournal implements Journal {
     private boolean closed;
 
     private volatile LongConsumer onAppend = csn -> {};
+    private volatile boolean automatic;
+
+    /** Sets whether records become durable at once. Enabling this acknowledges the pending records. */
+    public void setAutomatic(boolean enabled) {
+        automatic = enabled;
+        if (enabled) {
+            acknowledgeAll();
+        }
+    }
 
     /** Sets a callback that receives each appended CSN. It runs in the appending thread, which may hold latches. */
     public void onAppend(LongConsumer observer) {
@@ -158,6 +167,9 @@ public final class ControlledJournal implements Journal {
     public void append(long csn, JournalRecord record, Durability durability) {
         onAppend.accept(csn);
         add(csn, record, durability);
+        if (automatic) {
+            acknowledge(csn);
+        }
     }
 
     private synchronized void add(long csn, JournalRecord record, Durability durability) {

@@ -45,6 +45,17 @@ public class ActiveTransaction {
         }
     }
 
+    void abortIfWriting() {
+        if (newestCsn >= 0) {
+            abortSignal.cancel(leaderChangedError());
+        }
+    }
+
+    static TarnException leaderChangedError() {
+        return new TarnException(ErrorCode.DEPENDENCY_ROLLED_BACK, "leader changed during the transaction")
+                .withHint("Retry the transaction on the leader.");
+    }
+
     static TarnException dependencyError(TarnException cause) {
         return cause.wrap(
                         ErrorCode.DEPENDENCY_ROLLED_BACK,

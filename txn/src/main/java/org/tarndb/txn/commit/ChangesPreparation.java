@@ -28,9 +28,9 @@ final class ChangesPreparation implements Preparation {
     private static final int MAX_ROUNDS = 8;
 
     private final Changes changes;
-    private final CommitMode mode;
+    private final Durability durability;
     private final @Nullable TransactionId id;
-    private final boolean synchronous;
+
     private final @Nullable ReadSet reads;
     /** The catalog whose foreign keys the changes were checked against, or null to ignore newly added keys. */
     private final @Nullable Catalog checkedCatalog;
@@ -47,33 +47,32 @@ final class ChangesPreparation implements Preparation {
     private ChangesPreparation(
             CommitPipeline pipeline,
             Changes changes,
-            CommitMode mode,
+            Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             @Nullable Catalog checkedCatalog) {
         this.changes = changes;
-        this.mode = mode;
+        this.durability = durability;
         this.reads = reads;
         this.checkedCatalog = checkedCatalog;
         this.small = changes.writeSet().size() <= SMALL_ROWS;
         this.id = transaction == null ? null : transaction.id();
-        this.synchronous =
-                pipeline.hasQuorum() && mode.isSynchronous(pipeline.tip().catalog(), changes);
+
         this.record = pipeline.isJournaled()
-                ? CommitRecord.encode(new JournalEntry.Commit(
-                        id, synchronous, changes.durablePart(pipeline.tip().catalog())))
+                ? CommitRecord.encode(
+                        new JournalEntry(id, changes.durablePart(pipeline.tip().catalog())))
                 : null;
     }
 
     static PendingCommit prepare(
             CommitPipeline pipeline,
             Changes changes,
-            CommitMode mode,
+            Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             @Nullable Catalog checkedCatalog) {
         ChangesPreparation preparation =
-                new ChangesPreparation(pipeline, changes, mode, transaction, reads, checkedCatalog);
+                new ChangesPreparation(pipeline, changes, durability, transaction, reads, checkedCatalog);
         for (int round = 0; ; round++) {
             preparation.lastRound = round == MAX_ROUNDS;
             if (reads != null) {
@@ -177,13 +176,8 @@ final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public boolean isSynchronous() {
-        return synchronous;
-    }
-
-    @Override
     public Durability durability() {
-        return mode.durability();
+        return durability;
     }
 
     @Override

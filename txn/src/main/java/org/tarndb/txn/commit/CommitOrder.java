@@ -2,12 +2,15 @@ package org.tarndb.txn.commit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
@@ -21,14 +24,20 @@ import org.tarndb.txn.status.TransactionStatus;
  * <p>Guarded by the commit latch. The volatile fields may be read without it.
  */
 final class CommitOrder {
-    private final CommitLog log;
+    private final @Nullable Journal journal;
     private final Limbo limbo = new Limbo();
-    private final QuorumDecisions decisions = new QuorumDecisions();
+
     private final Set<ActiveTransaction> active;
-    private final TransactionOutcomes outcomes;
+
     private final Consumer<DatabaseVersion> onConfirmed;
 
-    private volatile @Nullable TarnException writeError;
+    private TransactionOutcomes outcomes;
+    private long lastCsn;
+
+    private volatile long epoch;
+    private volatile @Nullable LogPosition position;
+    private volatile @Nullable TarnException followerError;
+    private volatile @Nullable TarnException failure;
     private volatile DatabaseVersion tip;
     private volatile DatabaseVersion confirmed;
 
@@ -40,13 +49,17 @@ final class CommitOrder {
 
     CommitOrder(
             ConfirmedState initial,
-            CommitLog log,
+            @Nullable Journal journal,
+            long epoch,
             Set<ActiveTransaction> active,
             Consumer<DatabaseVersion> onConfirmed) {
         this.tip = initial.version();
         this.confirmed = initial.version();
         this.outcomes = initial.outcomes();
-        this.log = log;
+        this.lastCsn = initial.lastCsn();
+        this.position = initial.position();
+        this.journal = journal;
+        this.epoch = epoch;
         this.active = active;
         this.onConfirmed = onConfirmed;
     }
@@ -63,10 +76,30 @@ final class CommitOrder {
         return rollbackSequence;
     }
 
-    /** Returns why writes are rejected (journal failure or shutdown), or null if they are accepted. */
+    /** Returns why writes are rejected (journal failure, shutdown or the follower role), or null. */
     @Nullable
     TarnException writeError() {
-        return writeError;
+        TarnException error = failure;
+        return error != null ? error : followerError;
+    }
+
+    /** Returns why even local changes are rejected, or null. */
+    @Nullable
+    TarnException failure() {
+        return failure;
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    @Nullable
+    LogPosition position() {
+        return position;
+    }
+
+    void setPosition(LogPosition applied) {
+        position = applied;
     }
 
     Limbo limbo() {
@@ -74,15 +107,16 @@ final class CommitOrder {
     }
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
-    PendingCommit add(Preparation preparation, KeyGuard guard, long nowNanos, PendingCommit.Expiry expiry) {
+    PendingCommit add(Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines) {
         DatabaseVersion before = tip;
-        DatabaseVersion version = preparation.applyTo(before, guard).withCsn(log.nextCsn());
-        JournalRecord record = log.isJournaled() ? preparation.record() : null;
-        PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, expiry);
+        DatabaseVersion changed = preparation.applyTo(before, guard);
+        DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCsn(++lastCsn);
+        JournalRecord record = journal != null ? preparation.record() : null;
+        PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, deadlines);
         limbo.add(commit);
         append(commit, record, preparation.durability());
         tip = version;
-        advance();
+        confirmEligible();
         return commit;
     }
 
@@ -90,7 +124,9 @@ final class CommitOrder {
     private void append(PendingCommit commit, @Nullable JournalRecord record, Durability durability) {
         boolean appended = false;
         try {
-            log.append(commit.csn(), record, durability);
+            if (journal != null && record != null) {
+                journal.append(commit.csn(), record, durability);
+            }
             appended = true;
         } finally {
             if (!appended) {
@@ -102,33 +138,14 @@ final class CommitOrder {
     /** Records that the journal is durable up to the CSN and confirms the eligible commits. */
     void markDurable(long csn) {
         limbo.markDurable(csn);
-        decisions.markDurable(csn);
-        confirmEligible();
-    }
 
-    /** Records a quorum acknowledgment, which takes effect in {@link #advance}. */
-    void acknowledge(long csn) {
-        decisions.acknowledge(Math.min(csn, log.lastCsn()));
-    }
-
-    /** Writes any pending quorum decision and confirms the eligible commits. */
-    void advance() {
-        decide();
         confirmEligible();
     }
 
     private void confirmEligible() {
-        for (PendingCommit commit; (commit = limbo.pollConfirmable(decisions.settledCsn())) != null; ) {
-            if (commit.csn() <= confirmed.csn()) {
-                throw TarnException.internal("CSN " + commit.csn() + " is confirmed after CSN " + confirmed.csn());
-            }
-            confirmed = commit.version();
+        for (PendingCommit commit; (commit = limbo.pollConfirmable()) != null; ) {
             try {
-                TransactionId id = commit.transactionId();
-                if (id != null) {
-                    outcomes.markCommitted(id);
-                }
-                onConfirmed.accept(confirmed);
+                confirm(commit.version(), commit.transactionId());
             } finally {
                 // Wake the committer even after an OutOfMemoryError: the commit has already left the limbo.
                 commit.confirm();
@@ -136,36 +153,15 @@ final class CommitOrder {
         }
     }
 
-    /**
-     * Writes one decision record for all acknowledged commits. Loops because the quorum may acknowledge more commits
-     * while that record is being appended.
-     */
-    private void decide() {
-        while (writeError == null && decisions.pollDue()) {
-            PendingCommit last = limbo.lastSynchronousUpTo(decisions.acknowledgedCsn());
-            if (last != null && last.csn() > decisions.decidedCsn()) {
-                decideUpTo(last.csn());
-            }
+    private void confirm(DatabaseVersion version, @Nullable TransactionId id) {
+        if (version.csn() < confirmed.csn()) {
+            throw TarnException.internal("CSN " + version.csn() + " is confirmed after CSN " + confirmed.csn());
         }
-    }
-
-    /** Tracks the decision before appending it, so that a commit with a journaled decision is never rolled back. */
-    private void decideUpTo(long csn) {
-        if (!log.isJournaled()) {
-            decisions.settle(csn);
-            return;
+        confirmed = version;
+        if (id != null) {
+            outcomes.markCommitted(id);
         }
-        long recordCsn = log.nextCsn();
-        decisions.addConfirm(recordCsn, csn);
-        boolean appended = false;
-        try {
-            log.append(recordCsn, new JournalEntry.Confirm(csn));
-            appended = true;
-        } finally {
-            if (!appended) {
-                decisions.discardConfirms(recordCsn);
-            }
-        }
+        onConfirmed.accept(version);
     }
 
     /** Handles a journal failure; see {@link org.tarndb.storage.journal.Journal.Listener#failed}. */
@@ -175,49 +171,23 @@ final class CommitOrder {
                     "journal rejected CSN " + fromCsn + " although CSN " + limbo.durableCsn() + " is durable");
         }
         if (!permanent) {
-            log.discardQueued();
-        } else if (writeError == null) {
-            writeError = cause.wrap(
+            Objects.requireNonNull(journal).discardQueued();
+        } else if (failure == null) {
+            failure = cause.wrap(
                             ErrorCode.DATABASE_READ_ONLY,
                             "database is read-only after a journal failure: " + cause.primaryMessage())
                     .withHint("Close the database, fix the cause, and reopen it.");
         }
-        // Recovery discards synchronous commits without a decision, so their rollback is certain.
-        long certainFrom = csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn()));
-        decisions.discardConfirms(fromCsn);
-        // After a permanent failure or during shutdown, no further decision can be written.
-        long undecidable =
-                writeError != null ? csnOf(limbo.firstSynchronousAfter(decisions.decidedCsn())) : Long.MAX_VALUE;
-        rollBackFrom(Math.min(fromCsn, undecidable), cause, certainFrom);
-        decisions.discardRollbacks(fromCsn).forEach(this::appendRollback);
-        if (cause.code().isFileResourceShortage()) {
-            // Roll back the undecided commits: retrying their decision record would block the committers until the
-            // shortage ends.
-            rollBackUndecided(cause);
-        }
-        advance();
+        rollBackFrom(fromCsn, cause);
     }
 
-    private static long csnOf(@Nullable PendingCommit commit) {
-        return commit == null ? Long.MAX_VALUE : commit.csn();
-    }
-
-    /**
-     * Rolls back the prepared commits from a CSN onward, newest first, and aborts the transactions that read them.
-     *
-     * @param certainFrom the first CSN whose rollback is certain even if the cause is OUTCOME_UNKNOWN
-     */
-    private void rollBackFrom(long fromCsn, TarnException cause, long certainFrom) {
-        TarnException certain = cause.code() == ErrorCode.OUTCOME_UNKNOWN
-                ? cause.wrap(
-                        ErrorCode.COMMIT_ROLLED_BACK,
-                        "journal failed before the quorum decided: " + cause.primaryMessage())
-                : cause;
+    /** Rolls back the prepared commits from a CSN onward, newest first, and aborts the transactions that read them. */
+    private void rollBackFrom(long fromCsn, TarnException cause) {
         rollbackSequence++;
         try {
             for (PendingCommit commit; (commit = limbo.lastFrom(fromCsn)) != null; ) {
                 tip = commit.before();
-                rollBack(commit, commit.csn() >= certainFrom ? certain : cause, commit.csn() != fromCsn);
+                rollBack(commit, cause, commit.isLocal() || commit.csn() != fromCsn);
                 limbo.removeLast();
             }
             // Commits without a record may already be confirmed beyond the last durable record.
@@ -236,40 +206,39 @@ final class CommitOrder {
         commit.rollBack(cause, cascaded);
     }
 
-    /** Rolls back the first undecided synchronous commit and all later commits, and journals the rollback. */
-    private void rollBackUndecided(TarnException cause) {
-        PendingCommit first = limbo.firstSynchronousAfter(decisions.decidedCsn());
-        if (first == null) {
-            return;
-        }
-        long lastCsn = log.lastCsn();
-        rollBackFrom(first.csn(), cause, first.csn());
-        appendRollback(new JournalEntry.Rollback(first.csn(), lastCsn));
+    /** See {@link CommitPipeline#stepDown(TarnException, long)}. */
+    void stepDown(TarnException writeError, long unsentCsn) {
+        followerError = writeError;
+        epoch = TransactionId.FOLLOWER_EPOCH;
+        active.forEach(ActiveTransaction::abortIfWriting);
+        String message = "this node is no longer the leader";
+        rollBackFrom(unsentCsn, new TarnException(ErrorCode.COMMIT_ROLLED_BACK, message));
+        rollBackFrom(confirmed.csn(), new TarnException(ErrorCode.OUTCOME_UNKNOWN, message));
     }
 
-    /** Appends a rollback record without waiting. If a crash loses it, recovery discards the same commits anyway. */
-    void appendRollback(JournalEntry.Rollback entry) {
-        if (log.isJournaled() && writeError == null) {
-            long recordCsn = log.nextCsn();
-            decisions.addRollback(recordCsn, entry);
-            log.append(recordCsn, entry);
-        }
+    void promote(long newEpoch) {
+        outcomes.clearUnknown();
+        epoch = newEpoch;
+        followerError = null;
     }
 
-    /** Handles a quorum timeout by starting a cascading rollback, unless the commit is already decided. */
-    void expire(PendingCommit commit, TarnException cause) {
-        if (!commit.isDecided() && commit.csn() > decisions.decidedCsn()) {
-            rollBackUndecided(cause);
+    void applyCommitted(DatabaseVersion version, @Nullable TransactionId id) {
+        if (epoch != TransactionId.FOLLOWER_EPOCH) {
+            throw TarnException.internal("a leader cannot apply another node's commit");
         }
+        lastCsn = version.csn();
+        tip = version;
+        confirm(version, id);
     }
 
-    /** Rolls back the commits that are waiting for the quorum and rejects further writes. */
+    void install(ConfirmedState state) {
+        outcomes = state.outcomes();
+        position = state.position();
+        applyCommitted(state.version(), null);
+    }
+
     void close(TarnException reason) {
-        rollBackUndecided(new TarnException(
-                ErrorCode.COMMIT_ROLLED_BACK,
-                "no quorum acknowledgment before shutdown: " + reason.primaryMessage(),
-                reason));
-        writeError = reason;
+        failure = reason;
     }
 
     List<LimboEntry> describe(long nowNanos) {
@@ -277,8 +246,7 @@ final class CommitOrder {
         limbo.forEach(commit -> entries.add(new LimboEntry(
                 commit.csn(),
                 commit.transactionId(),
-                commit.isSynchronous(),
-                commit.isStep(),
+                commit.isLocal(),
                 nowNanos - commit.preparedNanos(),
                 commit.writeSet().size(),
                 waitReason(commit))));
@@ -286,21 +254,20 @@ final class CommitOrder {
     }
 
     private LimboEntry.WaitReason waitReason(PendingCommit commit) {
-        if (!limbo.isDurable(commit)) {
-            return LimboEntry.WaitReason.JOURNAL;
-        }
-        if (!commit.isSynchronous() || commit.csn() <= decisions.settledCsn()) {
+        if (limbo.isDurable(commit)) {
             return LimboEntry.WaitReason.EARLIER_COMMIT;
         }
-        return commit.csn() <= decisions.decidedCsn() ? LimboEntry.WaitReason.DECISION : LimboEntry.WaitReason.QUORUM;
+        return position == null ? LimboEntry.WaitReason.JOURNAL : LimboEntry.WaitReason.QUORUM;
     }
 
     void recordEmptyCommit(TransactionId id) {
-        outcomes.markCommitted(id);
+        if (id.epoch() == epoch && epoch != TransactionId.FOLLOWER_EPOCH) {
+            outcomes.markCommitted(id);
+        }
     }
 
     /** See {@link CommitPipeline#status}. */
-    TransactionStatus status(TransactionId id, long epoch, long lastNumber) {
+    TransactionStatus status(TransactionId id, long lastNumber) {
         for (PendingCommit commit : limbo) {
             if (id.equals(commit.transactionId())) {
                 return TransactionStatus.UNKNOWN;
@@ -308,12 +275,15 @@ final class CommitOrder {
         }
         // No race: preparing needs the latch, and a transaction stays registered until it has prepared or rolled back.
         boolean inProgress = active.stream().anyMatch(transaction -> id.equals(transaction.id()));
-        TransactionStatus status = outcomes.statusOf(id, epoch, lastNumber);
+        LogPosition applied = position;
+        TransactionStatus status = applied != null && epoch == TransactionId.FOLLOWER_EPOCH
+                ? outcomes.statusOf(id, applied.epoch(), 0)
+                : outcomes.statusOf(id, epoch, lastNumber);
         return inProgress && status == TransactionStatus.ROLLED_BACK ? TransactionStatus.IN_PROGRESS : status;
     }
 
     /** Returns a snapshot of the confirmed version and the matching transaction outcomes. */
     ConfirmedState state() {
-        return new ConfirmedState(confirmed, log.lastCsn(), outcomes.copy());
+        return new ConfirmedState(confirmed, lastCsn, outcomes.copy(), position);
     }
 }

@@ -7,8 +7,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -18,6 +20,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -38,19 +41,26 @@ import org.tarndb.txn.status.TransactionStatus;
  * under the commit latch. The tip and the confirmed version are read without the latch.
  */
 public final class CommitPipeline implements Journal.Listener {
+    /** The size of the unconfirmed records above which the committers of a replicated database wait. */
+    static final long MAX_LIMBO_BYTES = 16 << 20;
+
     private final CommitLatch latch = new CommitLatch();
     private final Clock clock;
-    private final long quorumTimeoutNanos;
-    private final boolean journaled;
-    private final boolean hasQuorum;
+    private final long timeoutNanos;
+    private final @Nullable Journal journal;
+    private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
-    private final Expiry expiry = new Expiry();
+    private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
+    private final LongUnaryOperator deadlines = this::deadlineNanos;
+
+    /** When the replicated log last advanced. */
+    private volatile long progressNanos = Long.MIN_VALUE;
 
     /** Guarded by the latch, except for its volatile fields. */
     private final CommitOrder order;
 
     /**
-     * Creates a pipeline without a quorum.
+     * Creates the pipeline of an unreplicated database.
      *
      * @param lastCsn the highest CSN assigned so far, at least that of {@code start}
      */
@@ -58,7 +68,9 @@ public final class CommitPipeline implements Journal.Listener {
         this(
                 new ConfirmedState(start, lastCsn, new TransactionOutcomes()),
                 journal,
-                new QuorumOptions(null, Long.MAX_VALUE, Clock.system()),
+                Clock.system(),
+                1,
+                0,
                 version -> {});
     }
 
@@ -66,19 +78,23 @@ public final class CommitPipeline implements Journal.Listener {
      * Creates a pipeline that continues from a confirmed state and takes ownership of its outcomes.
      *
      * @param journal the journal, which the caller must start, or null for an in-memory database
-     * @param onConfirmed called under the latch with each confirmed version in order; must be fast and must not throw
+     * @param epoch the epoch of new transactions, or {@link TransactionId#FOLLOWER_EPOCH} for a replicated database
+     * @param timeoutNanos how long a committer waits for a replicated journal that makes no progress
+     * @param onConfirmed called under the latch with each confirmed version in order; must be fast and must not throw.
+     *     A local change repeats the previous CSN.
      */
     public CommitPipeline(
             ConfirmedState initial,
             @Nullable Journal journal,
-            QuorumOptions options,
+            Clock clock,
+            long epoch,
+            long timeoutNanos,
             Consumer<DatabaseVersion> onConfirmed) {
-        CommitLog log = new CommitLog(journal, options.quorum(), initial.lastCsn());
-        this.order = new CommitOrder(initial, log, activeTransactions, onConfirmed);
-        this.journaled = journal != null;
-        this.hasQuorum = options.quorum() != null;
-        this.clock = options.clock();
-        this.quorumTimeoutNanos = options.timeoutNanos();
+        this.order = new CommitOrder(initial, journal, epoch, activeTransactions, onConfirmed);
+        this.journal = journal;
+        this.replicated = epoch == TransactionId.FOLLOWER_EPOCH;
+        this.clock = clock;
+        this.timeoutNanos = timeoutNanos;
     }
 
     /** Returns the newest prepared version. */
@@ -141,11 +157,12 @@ public final class CommitPipeline implements Journal.Listener {
     public PendingCommit prepare(Preparation preparation, @Nullable ActiveTransaction transaction) {
         latch.lock();
         try {
-            requireWritable();
+            throwIfPresent(preparation.isLocal() ? order.failure() : order.writeError());
             if (transaction != null) {
+                requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), expiry);
+            return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), deadlines);
         } finally {
             latch.unlock();
         }
@@ -171,8 +188,8 @@ public final class CommitPipeline implements Journal.Listener {
      *     {@link #prepare(Preparation, ActiveTransaction)}
      */
     public PendingCommit prepare(
-            Changes changes, CommitMode mode, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {
-        return ChangesPreparation.prepare(this, changes, mode, transaction, reads, null);
+            Changes changes, Durability durability, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {
+        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, null);
     }
 
     /**
@@ -183,24 +200,24 @@ public final class CommitPipeline implements Journal.Listener {
      */
     public PendingCommit prepare(
             Changes changes,
-            CommitMode mode,
+            Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             Catalog checkedCatalog) {
-        return ChangesPreparation.prepare(this, changes, mode, transaction, reads, checkedCatalog);
+        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, checkedCatalog);
     }
 
     /** Prepares changes without validating a read set. */
-    public PendingCommit prepare(Changes changes, CommitMode mode, @Nullable ActiveTransaction transaction) {
-        return prepare(changes, mode, transaction, null);
+    public PendingCommit prepare(Changes changes, Durability durability, @Nullable ActiveTransaction transaction) {
+        return prepare(changes, durability, transaction, null);
     }
 
     boolean isJournaled() {
-        return journaled;
+        return journal != null;
     }
 
-    boolean hasQuorum() {
-        return hasQuorum;
+    public boolean isReplicated() {
+        return replicated;
     }
 
     KeyGuard keyGuard() {
@@ -217,16 +234,20 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** Reports that a quorum holds all records up to the CSN. May be called reentrantly during an append. */
-    public void acknowledge(long csn) {
-        latch.lock();
-        try {
-            order.acknowledge(csn);
-            if (latch.holdCount() == 1) { // If reentrant, the outer call advances after its append.
-                order.advance();
-            }
-        } finally {
-            latch.unlock();
+    /** Prepares a {@linkplain Preparation#isLocal local change}. Throws DATABASE_READ_ONLY or DATABASE_CLOSED. */
+    public PendingCommit prepareLocal(UnaryOperator<DatabaseVersion> change) {
+        return prepare(new LocalChange(change), null);
+    }
+
+    private record LocalChange(UnaryOperator<DatabaseVersion> change) implements Preparation {
+        @Override
+        public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
+            return change.apply(tip);
+        }
+
+        @Override
+        public boolean isLocal() {
+            return true;
         }
     }
 
@@ -240,40 +261,108 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** Journals the rollback of the undecided commits that recovery found. Must precede the first prepare. */
-    public void rollBackUndecided(long fromCsn, long toCsn) {
+    /** Returns whether this database may commit. Always true if it is not replicated. */
+    public boolean isLeader() {
+        return epoch() != TransactionId.FOLLOWER_EPOCH;
+    }
+
+    /** Returns the epoch of new transactions, which differs for each period of leadership. */
+    public long epoch() {
+        return order.epoch();
+    }
+
+    /** Adds a listener that runs under the latch whenever {@link #isLeader} has changed. It must not block. */
+    public void addRoleListener(Runnable listener) {
+        roleListeners.add(listener);
+    }
+
+    /** Starts accepting commits. The caller must have applied all committed records. */
+    public void promote(long epoch) {
+        underLatch(() -> {
+            order.promote(epoch);
+            roleListeners.forEach(Runnable::run);
+        });
+    }
+
+    /** Steps down with an unknown outcome for all prepared commits. */
+    public void stepDown(TarnException writeError) {
+        stepDown(writeError, Long.MAX_VALUE);
+    }
+
+    /**
+     * Resets the tip to the confirmed version and aborts the writers. A follower only replaces its error.
+     *
+     * @param writeError the error for later writes
+     * @param unsentCsn the first CSN that cannot be in any node's log; earlier commits fail with OUTCOME_UNKNOWN
+     */
+    public void stepDown(TarnException writeError, long unsentCsn) {
+        underLatch(() -> {
+            boolean wasLeader = isLeader();
+            order.stepDown(writeError, unsentCsn);
+            if (wasLeader) {
+                roleListeners.forEach(Runnable::run);
+            }
+        });
+    }
+
+    /** Confirms a version that a follower derived from the tip, under the latch, by executing a committed record. */
+    public void applyCommitted(DatabaseVersion version, @Nullable TransactionId id) {
+        underLatch(() -> order.applyCommitted(version, id));
+    }
+
+    /** Replaces a follower's state with another node's checkpoint. */
+    public void install(ConfirmedState state) {
+        underLatch(() -> order.install(state));
+    }
+
+    /** Returns the position of the confirmed version in the replicated log, or null if there is no such log. */
+    public @Nullable LogPosition position() {
+        return order.position();
+    }
+
+    /** Records progress of the replicated log. Call in the same hold of the latch that confirms the entry's commits. */
+    public void setPosition(LogPosition position) {
+        order.setPosition(position);
+        progressNanos = clock.nanoTime();
+    }
+
+    /** Runs an action atomically with respect to commits and checkpoints. */
+    public void underLatch(Runnable action) {
         latch.lock();
         try {
-            order.appendRollback(new JournalEntry.Rollback(fromCsn, toCsn));
+            action.run();
         } finally {
             latch.unlock();
         }
     }
 
-    private final class Expiry implements PendingCommit.Expiry {
-        @Override
-        public long deadlineNanos(PendingCommit commit) {
-            boolean expires = commit.isSynchronous() && quorumTimeoutNanos < Waits.NO_DEADLINE / 2;
-            return expires ? commit.preparedNanos() + quorumTimeoutNanos : Waits.NO_DEADLINE;
-        }
+    /** The timeout restarts with each log entry, so that it does not limit the size of a transaction. */
+    private long deadlineNanos(long preparedNanos) {
+        return replicated ? Math.max(preparedNanos, progressNanos) + timeoutNanos : Waits.NO_DEADLINE;
+    }
 
-        @Override
-        public void expire(PendingCommit commit) {
-            latch.lock();
-            try {
-                order.expire(
-                        commit,
-                        new TarnException(
-                                ErrorCode.COMMIT_ROLLED_BACK,
-                                "no quorum acknowledgment within " + TimeUnit.NANOSECONDS.toMillis(quorumTimeoutNanos)
-                                        + " ms (limbo_timeout)"));
-            } finally {
-                latch.unlock();
+    /** Waits until the limbo of a replicated database has room. Throws COMMIT_ROLLED_BACK after the timeout. */
+    public void awaitCapacity(Waits waits) {
+        while (replicated && journal != null && journal.queuedBytes() > MAX_LIMBO_BYTES) {
+            PendingCommit last = lastPendingUpTo(Long.MAX_VALUE);
+            if (last == null) {
+                return;
+            }
+            if (!last.awaitWithinTimeout(waits)) {
+                throw new TarnException(
+                        ErrorCode.COMMIT_ROLLED_BACK,
+                        "transaction was rolled back: too many commits are waiting for a quorum");
             }
         }
     }
 
-    /** Rejects further writes, rolls back commits that are waiting for the quorum, and aborts active transactions. */
+    private void requireCurrentEpoch(ActiveTransaction transaction) {
+        if (transaction.id().epoch() != epoch()) {
+            throw ActiveTransaction.leaderChangedError();
+        }
+    }
+
+    /** Rejects further writes and aborts active transactions. Prepared commits keep waiting for the journal. */
     public void close(TarnException reason) {
         latch.lock();
         try {
@@ -284,9 +373,12 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** Throws DATABASE_READ_ONLY or DATABASE_CLOSED if writes are rejected. */
+    /** Throws DATABASE_READ_ONLY, DATABASE_CLOSED or, on a follower, READ_ONLY_TRANSACTION if writes are rejected. */
     public void requireWritable() {
-        TarnException reason = order.writeError();
+        throwIfPresent(order.writeError());
+    }
+
+    private static void throwIfPresent(@Nullable TarnException reason) {
         if (reason != null) {
             throw reason.wrap(reason.code(), reason.primaryMessage());
         }
@@ -405,24 +497,20 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** Records the commit of a transaction without changes for {@link #status}. The outcome is not journaled. */
     public void recordEmptyCommit(TransactionId id) {
-        latch.lock();
-        try {
-            order.recordEmptyCommit(id);
-        } finally {
-            latch.unlock();
+        if (isLeader()) {
+            underLatch(() -> order.recordEmptyCommit(id));
         }
     }
 
     /**
      * Returns the status of a transaction.
      *
-     * @param epoch the current epoch; see {@link TransactionId}
-     * @param lastNumber the last transaction number assigned in that epoch
+     * @param lastNumber the last transaction number assigned in the current epoch
      */
-    public TransactionStatus status(TransactionId id, long epoch, long lastNumber) {
+    public TransactionStatus status(TransactionId id, long lastNumber) {
         latch.lock();
         try {
-            return order.status(id, epoch, lastNumber);
+            return order.status(id, lastNumber);
         } finally {
             latch.unlock();
         }

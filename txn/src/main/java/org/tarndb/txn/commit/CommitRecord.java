@@ -27,12 +27,9 @@ public final class CommitRecord {
 
     // Record kinds.
     private static final int COMMIT = 1;
-    private static final int CONFIRM = 2;
-    private static final int ROLLBACK = 3;
 
     // Commit flags.
     private static final int HAS_ID = 1;
-    private static final int AWAITS_DECISION = 2;
 
     // Catalog change kinds.
     private static final int CREATE_SCHEMA = 1;
@@ -62,29 +59,22 @@ public final class CommitRecord {
 
     private CommitRecord() {}
 
-    /** Encodes an asynchronous commit that has no transaction ID. */
+    /** Encodes a commit that has no transaction ID. */
     public static JournalRecord encode(Changes changes) {
-        return encode(new JournalEntry.Commit(null, false, changes));
+        return encode(new JournalEntry(null, changes));
     }
 
     /** Encodes an entry in bounded parts, so that a large transaction does not need one large array. */
     public static JournalRecord encode(JournalEntry entry) {
         ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         writer.putByte(VERSION);
-        if (entry instanceof JournalEntry.Commit commit) {
-            writer.putByte(COMMIT);
-            write(writer, commit);
-        } else if (entry instanceof JournalEntry.Confirm confirm) {
-            writer.putByte(CONFIRM).putVarint(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.Rollback rollback) {
-            writer.putByte(ROLLBACK).putVarint(rollback.fromCsn()).putVarint(rollback.toCsn());
-        }
+        write(writer.putByte(COMMIT), entry);
         return JournalRecord.ofParts(writer.toParts());
     }
 
-    private static void write(ByteWriter writer, JournalEntry.Commit commit) {
+    private static void write(ByteWriter writer, JournalEntry commit) {
         TransactionId id = commit.id();
-        writer.putByte((id == null ? 0 : HAS_ID) | (commit.awaitsDecision() ? AWAITS_DECISION : 0));
+        writer.putByte(id == null ? 0 : HAS_ID);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
         }
@@ -121,23 +111,21 @@ public final class CommitRecord {
         ByteReader reader = new ByteReader(record.parts(), source);
         reader.requireVersion(VERSION);
         int kind = reader.getByte();
-        JournalEntry entry = switch (kind) {
-            case COMMIT -> readCommit(reader);
-            case CONFIRM -> new JournalEntry.Confirm(reader.getVarint());
-            case ROLLBACK -> new JournalEntry.Rollback(reader.getVarint(), reader.getVarint());
-            default -> throw reader.corruptionError("unknown record kind " + kind);
-        };
+        if (kind != COMMIT) {
+            throw reader.corruptionError("unknown record kind " + kind);
+        }
+        JournalEntry entry = readCommit(reader);
         reader.requireEnd();
         return entry;
     }
 
     private static JournalEntry readCommit(ByteReader reader) {
         int flags = reader.getByte();
-        if ((flags & ~(HAS_ID | AWAITS_DECISION)) != 0) {
+        if ((flags & ~HAS_ID) != 0) {
             throw reader.corruptionError("unknown commit flags " + flags);
         }
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
-        return new JournalEntry.Commit(id, (flags & AWAITS_DECISION) != 0, readChanges(reader));
+        return new JournalEntry(id, readChanges(reader));
     }
 
     private static TransactionId readId(ByteReader reader) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionOutcomes;
 
@@ -8,8 +9,17 @@ import org.tarndb.txn.status.TransactionOutcomes;
  *
  * @param lastCsn the highest CSN assigned so far, at least that of the version
  * @param outcomes the transaction outcomes up to the version
+ * @param position the version's position in the replicated log, or null if the database is not a cluster member
  */
-public record ConfirmedState(DatabaseVersion version, long lastCsn, TransactionOutcomes outcomes) {
+public record ConfirmedState(
+        DatabaseVersion version,
+        long lastCsn,
+        TransactionOutcomes outcomes,
+        @Nullable LogPosition position) {
+    public ConfirmedState(DatabaseVersion version, long lastCsn, TransactionOutcomes outcomes) {
+        this(version, lastCsn, outcomes, null);
+    }
+
     public static ConfirmedState of(DatabaseVersion version) {
         return new ConfirmedState(version, version.csn(), new TransactionOutcomes());
     }

@@ -49,39 +49,11 @@ final class Limbo implements Iterable<PendingCommit> {
         return !commit.isJournaled() || commit.csn() <= durableCsn;
     }
 
-    /**
-     * Removes and returns the oldest commit if it can be confirmed; otherwise returns null.
-     *
-     * @param settledCsn the CSN up to which synchronous commits have a durable decision
-     */
+    /** Removes and returns the oldest commit if it can be confirmed; otherwise returns null. */
     @Nullable
-    PendingCommit pollConfirmable(long settledCsn) {
+    PendingCommit pollConfirmable() {
         PendingCommit first = queue.peekFirst();
-        boolean confirmable =
-                first != null && isDurable(first) && (!first.isSynchronous() || first.csn() <= settledCsn);
-        return confirmable ? queue.pollFirst() : null;
-    }
-
-    @Nullable
-    PendingCommit firstSynchronousAfter(long csn) {
-        for (PendingCommit commit : queue) {
-            if (commit.isSynchronous() && commit.csn() > csn) {
-                return commit;
-            }
-        }
-        return null;
-    }
-
-    @Nullable
-    PendingCommit lastSynchronousUpTo(long csn) {
-        PendingCommit last = null;
-        for (PendingCommit commit : queue) {
-            if (commit.csn() > csn) {
-                break;
-            }
-            last = commit.isSynchronous() ? commit : last;
-        }
-        return last;
+        return first != null && isDurable(first) ? queue.pollFirst() : null;
     }
 
     /** Returns the newest commit if its CSN is at least {@code csn}; otherwise returns null. */

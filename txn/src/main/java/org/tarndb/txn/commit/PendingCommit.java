@@ -2,6 +2,7 @@ package org.tarndb.txn.commit;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
@@ -20,7 +21,7 @@ public final class PendingCommit {
     private final Preparation preparation;
     private final boolean journaled;
     private final long preparedNanos;
-    private final Expiry expiry;
+    private final LongUnaryOperator deadlines;
     private final Signal decided = new Signal();
     /** A waiter adds its signal here before it checks {@code decided}, so no wakeup is lost. */
     private final Queue<Signal> cancellableWaiters = new ConcurrentLinkedQueue<>();
@@ -35,29 +36,21 @@ public final class PendingCommit {
 
     private volatile boolean confirmed;
 
-    /** The timeout policy for synchronous commits. */
-    interface Expiry {
-        /** Returns the deadline on the pipeline's clock, or {@link Waits#NO_DEADLINE}. */
-        long deadlineNanos(PendingCommit commit);
-
-        /** Rolls the commit back, unless its decision has already been appended. */
-        void expire(PendingCommit commit);
-    }
-
+    /** @param deadlines maps the time of the prepare to the committer's current deadline */
     PendingCommit(
             DatabaseVersion before,
             DatabaseVersion version,
             Preparation preparation,
             boolean journaled,
             long preparedNanos,
-            Expiry expiry) {
+            LongUnaryOperator deadlines) {
         this.before = before;
         this.version = version;
         this.preparation = preparation;
         this.entries = preparation.entries();
         this.journaled = journaled;
         this.preparedNanos = preparedNanos;
-        this.expiry = expiry;
+        this.deadlines = deadlines;
     }
 
     public long csn() {
@@ -83,12 +76,8 @@ public final class PendingCommit {
         return preparation.transactionId();
     }
 
-    boolean isSynchronous() {
-        return preparation.isSynchronous();
-    }
-
-    boolean isStep() {
-        return preparation.isStep();
+    boolean isLocal() {
+        return preparation.isLocal();
     }
 
     /** Returns the time of the prepare on the pipeline's clock. */
@@ -151,14 +140,12 @@ public final class PendingCommit {
     }
 
     /**
-     * Waits until the commit is confirmed. The wait is uninterruptible, so that the caller always learns the outcome;
-     * the interrupt status is preserved.
+     * Waits until the commit is confirmed. The wait is uninterruptible; the interrupt status is preserved.
      *
-     * @throws TarnException COMMIT_ROLLED_BACK, or OUTCOME_UNKNOWN if the record may or may not be on disk
+     * @throws TarnException COMMIT_ROLLED_BACK, or OUTCOME_UNKNOWN if the record may or may not become durable
      */
     public void awaitConfirmed(Waits waits) {
-        awaitDecided(waits);
-        TarnException cause = rollbackCause;
+        TarnException cause = awaitFailure(waits);
         if (cause != null) {
             throw asCommitFailure(cause);
         }
@@ -170,8 +157,7 @@ public final class PendingCommit {
      * @throws TarnException DEPENDENCY_ROLLED_BACK or OUTCOME_UNKNOWN
      */
     public void awaitConfirmedForReader(Waits waits) {
-        awaitDecided(waits);
-        TarnException cause = rollbackCause;
+        TarnException cause = awaitFailure(waits);
         if (cause != null) {
             throw cause.code() == ErrorCode.OUTCOME_UNKNOWN
                     ? asCommitFailure(cause)
@@ -179,13 +165,28 @@ public final class PendingCommit {
         }
     }
 
-    /** Waits uninterruptibly for either outcome, and enforces the quorum timeout. */
+    /** Waits uninterruptibly for either outcome. */
     public void awaitDecided(Waits waits) {
-        long deadlineNanos = expiry.deadlineNanos(this);
-        if (deadlineNanos != Waits.NO_DEADLINE && !waits.awaitUninterruptibly(decided, deadlineNanos)) {
-            expiry.expire(this);
-        }
         waits.awaitUninterruptibly(decided);
+    }
+
+    /** Returns null once the commit is confirmed. A timeout leaves it in the limbo, because it may still commit. */
+    private @Nullable TarnException awaitFailure(Waits waits) {
+        return awaitWithinTimeout(waits)
+                ? rollbackCause
+                : new TarnException(ErrorCode.OUTCOME_UNKNOWN, "no quorum responded within limbo_timeout");
+    }
+
+    boolean awaitWithinTimeout(Waits waits) {
+        long deadlineNanos = deadlines.applyAsLong(preparedNanos);
+        while (!waits.awaitUninterruptibly(decided, deadlineNanos)) {
+            long extended = deadlines.applyAsLong(preparedNanos);
+            if (extended == deadlineNanos) {
+                return false;
+            }
+            deadlineNanos = extended;
+        }
+        return true;
     }
 
     /**
@@ -220,9 +221,11 @@ public final class PendingCommit {
         if (cause.code() != ErrorCode.OUTCOME_UNKNOWN) {
             return cause.wrap(ErrorCode.COMMIT_ROLLED_BACK, name + " was rolled back: " + cause.primaryMessage());
         }
-        String hint = id == null
-                ? "Before retrying, reopen the database and check whether the change took effect."
-                : "Before retrying, reopen the database and run SELECT tarn_transaction_status('" + id + "').";
+        boolean replicated = deadlines.applyAsLong(preparedNanos) != Waits.NO_DEADLINE;
+        String hint = "Before retrying, " + (replicated ? "connect to the leader" : "reopen the database")
+                + (id == null
+                        ? " and check whether the change took effect."
+                        : " and run SELECT tarn_transaction_status('" + id + "').");
         return cause.wrap(ErrorCode.OUTCOME_UNKNOWN, "outcome of " + name + " is unknown: " + cause.primaryMessage())
                 .withHint(hint);
     }

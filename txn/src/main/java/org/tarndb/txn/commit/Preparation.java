@@ -32,13 +32,12 @@ public interface Preparation {
         return null;
     }
 
-    /** Returns whether the commit waits for the quorum. Must be false if there is no quorum. */
-    default boolean isSynchronous() {
-        return false;
-    }
-
-    /** Returns whether this is an index build step. */
-    default boolean isStep() {
+    /**
+     * Returns whether the change affects only how this node stores its data, as an index build step does. A local
+     * change has no record, keeps the tip's CSN, and is allowed on a follower. It is confirmed or rolled back together
+     * with the commit before it.
+     */
+    default boolean isLocal() {
         return false;
     }
 

@@ -97,6 +97,10 @@ public final class VersionHistory implements Evictable {
 
     @GuardedBy("this")
     private void add(DatabaseVersion version) {
+        if (newest != null && newest.version.csn() == version.csn()) {
+            newest.version = version;
+            return;
+        }
         lastMicros = Math.max(now(), lastMicros + 1);
         HistoryEntry entry = new HistoryEntry(version, lastMicros);
         entries.put(version.csn(), entry);
@@ -349,7 +353,8 @@ public final class VersionHistory implements Evictable {
 
     /** A confirmed version with its timestamp. The mutable fields are guarded by the history's monitor. */
     private static final class HistoryEntry {
-        final DatabaseVersion version;
+        /** Replaced by local changes while this is the newest entry. */
+        DatabaseVersion version;
         /** Microseconds since the Unix epoch; strictly increasing. */
         final long confirmedMicros;
         /** The version that replaced this one; null for the newest. */

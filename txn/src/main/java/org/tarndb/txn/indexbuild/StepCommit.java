@@ -72,7 +72,7 @@ final class StepCommit implements Preparation {
     }
 
     @Override
-    public boolean isStep() {
+    public boolean isLocal() {
         return true;
     }
 

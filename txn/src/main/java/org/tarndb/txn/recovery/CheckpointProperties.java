@@ -2,12 +2,14 @@ package org.tarndb.txn.recovery;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
@@ -16,11 +18,14 @@ import org.tarndb.txn.status.TransactionOutcomes;
  * @param rowsCsns the CSN of the last row change, by table ID
  */
 record CheckpointProperties(
-        TransactionOutcomes outcomes, Map<Long, Long> rowsCsns, Map<Long, SequencePosition> sequencePositions) {
-    private static final int VERSION = 3;
+        TransactionOutcomes outcomes,
+        Map<Long, Long> rowsCsns,
+        Map<Long, SequencePosition> sequencePositions,
+        @Nullable LogPosition logPosition) {
+    private static final int VERSION = 4;
 
     static CheckpointProperties none() {
-        return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of());
+        return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of(), null);
     }
 
     static CheckpointProperties of(ConfirmedState state) {
@@ -29,7 +34,8 @@ record CheckpointProperties(
         for (TableDef table : version.catalog().tables()) {
             rowsCsns.put(table.id(), version.rowsCsn(table.id()));
         }
-        return new CheckpointProperties(state.outcomes(), rowsCsns, new TreeMap<>(version.sequencePositions()));
+        return new CheckpointProperties(
+                state.outcomes(), rowsCsns, new TreeMap<>(version.sequencePositions()), state.position());
     }
 
     byte[] encode() {
@@ -40,6 +46,10 @@ record CheckpointProperties(
         rowsCsns.forEach((tableId, csn) -> writer.putVarint(tableId).putVarint(csn));
         writer.putVarint(sequencePositions.size());
         sequencePositions.forEach((counterId, position) -> position.write(writer.putVarint(counterId)));
+        writer.putBoolean(logPosition != null);
+        if (logPosition != null) {
+            logPosition.write(writer);
+        }
         return writer.toBytes();
     }
 
@@ -61,7 +71,8 @@ record CheckpointProperties(
         for (int i = reader.getCount(); i > 0; i--) {
             positions.put(reader.getVarint(), SequencePosition.read(reader));
         }
+        LogPosition logPosition = reader.getBoolean() ? LogPosition.read(reader) : null;
         reader.requireEnd();
-        return new CheckpointProperties(outcomes, rowsCsns, positions);
+        return new CheckpointProperties(outcomes, rowsCsns, positions, logPosition);
     }
 }

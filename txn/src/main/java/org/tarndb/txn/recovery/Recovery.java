@@ -1,6 +1,5 @@
 package org.tarndb.txn.recovery;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.tarndb.storage.catalog.Catalog;
@@ -26,7 +25,6 @@ import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -38,12 +36,10 @@ public final class Recovery {
      * The result of recovery.
      *
      * @param state the state after all confirmed commits
-     * @param undecided the ascending CSNs of journaled commits that were not applied: the first synchronous commit
-     *     without a decision and all commits after it
      * @param journalEnd the position at which appending resumes
      * @param records the number of journal records read
      */
-    public record RecoveredState(ConfirmedState state, List<Long> undecided, JournalEnd journalEnd, long records) {}
+    public record RecoveredState(ConfirmedState state, JournalEnd journalEnd, long records) {}
 
     private Recovery() {}
 
@@ -60,17 +56,20 @@ public final class Recovery {
                 ? load(newest.get(), properties.rowsCsns()).withSequencePositions(properties.sequencePositions())
                 : DatabaseVersion.empty();
         TransactionOutcomes outcomes = properties.outcomes();
-        Replay replay = new Replay(version, outcomes, new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE)));
+        Replay replay = new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE)));
         long records = 0;
         try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), version.csn())) {
             while (journal.next()) {
-                String source = "journal record at CSN " + journal.csn();
-                replay.add(journal.csn(), CommitRecord.decode(journal.record(), source));
+                Replay.Commit commit = replay.apply(version, journal.csn(), journal.record());
+                version = commit.version();
+                if (commit.id() != null) {
+                    outcomes.markCommitted(commit.id());
+                }
                 records++;
             }
             JournalEnd end = journal.end();
             return new RecoveredState(
-                    new ConfirmedState(replay.version(), end.lastCsn(), outcomes), replay.undecided(), end, records);
+                    new ConfirmedState(version, end.lastCsn(), outcomes, properties.logPosition()), end, records);
         }
     }
 

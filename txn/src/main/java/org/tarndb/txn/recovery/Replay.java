@@ -1,95 +1,47 @@
 package org.tarndb.txn.recovery;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.status.TransactionOutcomes;
 
-/**
- * The replay of journal records in CSN order. A synchronous commit and all commits after it are held back until its
- * decision record arrives. Commits still held back at the end were never reported as successful and can be discarded.
- * Not thread-safe.
- */
-final class Replay {
+/** The execution of journal records, by recovery and by followers. */
+public final class Replay {
     /** Resource failures, which do not indicate a corrupted record. */
     private static final Set<ErrorCode> SORT_FAILURES =
             EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.TOO_MANY_OPEN_FILES, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
 
-    private record HeldCommit(long csn, JournalEntry.Commit commit) {}
+    /** The version that a record produced, and its transaction, if any. */
+    public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}
 
-    private final Deque<HeldCommit> heldBack = new ArrayDeque<>();
-    private final TransactionOutcomes outcomes;
     private final SortSpace sorts;
-    private DatabaseVersion version;
 
-    /**
-     * @param outcomes the transaction outcomes up to {@code version}; updated in place
-     * @param sorts the space for rebuilding indexes
-     */
-    Replay(DatabaseVersion version, TransactionOutcomes outcomes, SortSpace sorts) {
+    /** @param sorts the space for rebuilding indexes */
+    public Replay(SortSpace sorts) {
         this.sorts = sorts;
-        this.version = version;
-        this.outcomes = outcomes;
-    }
-
-    DatabaseVersion version() {
-        return version;
-    }
-
-    /** Returns the ascending CSNs of the commits that are held back. */
-    List<Long> undecided() {
-        List<Long> csns = new ArrayList<>();
-        heldBack.forEach(held -> csns.add(held.csn));
-        return csns;
     }
 
     /**
-     * Replays one record.
+     * Applies the record that follows a version.
      *
      * @throws TarnException FILE_CORRUPTED, or INDEX_CORRUPTED if an index expression fails for a row
      */
-    void add(long csn, JournalEntry entry) {
-        if (entry instanceof JournalEntry.Commit commit) {
-            if (heldBack.isEmpty() && !commit.awaitsDecision()) {
-                apply(csn, commit);
-            } else {
-                heldBack.addLast(new HeldCommit(csn, commit));
-            }
-        } else if (entry instanceof JournalEntry.Confirm confirm) {
-            confirm(confirm.upToCsn());
-        } else if (entry instanceof JournalEntry.Rollback rollback) {
-            heldBack.removeIf(held -> held.csn >= rollback.fromCsn() && held.csn <= rollback.toCsn());
-        }
-    }
-
-    private void confirm(long upToCsn) {
-        for (HeldCommit first; (first = firstConfirmed(upToCsn)) != null; ) {
-            heldBack.removeFirst();
-            apply(first.csn, first.commit);
-        }
-    }
-
-    private @Nullable HeldCommit firstConfirmed(long upToCsn) {
-        HeldCommit first = heldBack.peekFirst();
-        return first != null && (!first.commit.awaitsDecision() || first.csn <= upToCsn) ? first : null;
-    }
-
-    private void apply(long csn, JournalEntry.Commit commit) {
+    public Commit apply(DatabaseVersion version, long csn, JournalRecord record) {
+        JournalEntry commit = CommitRecord.decode(record, "journal record at CSN " + csn);
         try {
-            version = ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts)
-                    .withCsn(csn);
+            return new Commit(
+                    ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts)
+                            .withCsn(csn),
+                    commit.id());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);
@@ -109,10 +61,6 @@ final class Replay {
                                     + (e instanceof TarnException cause ? cause.primaryMessage() : e.getMessage()),
                             e)
                     .withHint("Restore the database from a backup.");
-        }
-        TransactionId id = commit.id();
-        if (id != null) {
-            outcomes.markCommitted(id);
         }
     }
 

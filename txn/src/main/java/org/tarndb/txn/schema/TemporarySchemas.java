@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
@@ -37,8 +37,7 @@ public final class TemporarySchemas {
                 .map(CatalogChange.DropSchema::new)
                 .forEach(changes::add);
         if (!changes.isEmpty()) {
-            pipeline.prepare(
-                    new Changes(changes, WriteSet.EMPTY, Map.of()), CommitMode.DEFAULT.withSynchronous(false), null);
+            pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
         }
     }
 }

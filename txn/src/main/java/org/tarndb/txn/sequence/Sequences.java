@@ -41,15 +41,16 @@ public final class Sequences {
     private final long timeoutNanos;
     private final Map<Long, Counter> counters = new ConcurrentHashMap<>();
 
-    /**
-     * Loads the counters from the recovered version.
-     *
-     * @param timeoutNanos how long a caller waits for a position to be confirmed
-     */
+    /** @param timeoutNanos how long a caller waits for a position to be confirmed */
     public Sequences(CommitPipeline pipeline, Env env, long timeoutNanos) {
         this.pipeline = pipeline;
         this.env = env;
         this.timeoutNanos = timeoutNanos;
+    }
+
+    /** Replaces the counters with the stored positions. No transaction may be able to commit. */
+    public synchronized void reload() {
+        counters.clear();
         DatabaseVersion version = pipeline.tip();
         for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
             long id = sequence.counterId();
@@ -115,6 +116,11 @@ public final class Sequences {
 
     /** Returns the current position of a sequence. */
     public SequencePosition position(SequenceDef sequence) {
+        if (!pipeline.isLeader()) {
+            return pipeline.confirmed()
+                    .sequencePositions()
+                    .getOrDefault(sequence.counterId(), initialPosition(sequence));
+        }
         Counter counter = counter(sequence);
         synchronized (counter) {
             return counter.position;
@@ -134,6 +140,9 @@ public final class Sequences {
     }
 
     private Counter counter(SequenceDef sequence) {
+        if (!pipeline.isLeader()) {
+            pipeline.requireWritable();
+        }
         Counter counter = counters.get(sequence.counterId());
         if (counter == null) {
             throw new TarnException(
@@ -233,7 +242,17 @@ public final class Sequences {
         }
 
         private PendingCommit commit(SequencePosition stored) {
-            return pipeline.prepare(new PositionCommit(id, stored, counters.keySet()), null);
+            pipeline.holdLatch();
+            try {
+                // A counter from before a reload could move the stored position backward.
+                if (counters.get(id) != this) {
+                    throw new TarnException(ErrorCode.SCHEMA_CHANGED, "sequence was changed concurrently")
+                            .withHint("Retry the transaction.");
+                }
+                return pipeline.prepare(new PositionCommit(id, stored, counters.keySet()), null);
+            } finally {
+                pipeline.releaseLatch();
+            }
         }
     }
 

@@ -31,16 +31,13 @@ public final class TransactionContext {
     public final Sequences sequences;
     private final VersionHistory history;
     private final @Nullable Checkpointer checkpointer;
-    /** See {@link TransactionId}. */
-    private final long epoch;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
-    private final AtomicLong lastObjectId;
+    private final AtomicLong lastObjectId = new AtomicLong();
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
     public TransactionContext(
             Env env,
-            long epoch,
             CommitPipeline pipeline,
             LockTable locks,
             long lockTimeoutNanos,
@@ -53,14 +50,22 @@ public final class TransactionContext {
         this.sorts = sorts;
         this.history = history;
         this.env = env;
-        this.epoch = epoch;
+
         this.pipeline = pipeline;
         this.locks = locks;
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
+        reseed();
+    }
+
+    /** Makes all generators continue after the values in the tip. A new leader calls this before it accepts writes. */
+    public void reseed() {
+        sequences.reload();
         // A sequence whose creation never committed can have a stored position, which a new one must not inherit.
-        this.lastObjectId = new AtomicLong(pipeline.tip().sequencePositions().keySet().stream()
-                .reduce(pipeline.tip().catalog().lastObjectId(), Math::max));
+        lastObjectId.accumulateAndGet(
+                pipeline.tip().sequencePositions().keySet().stream()
+                        .reduce(pipeline.tip().catalog().lastObjectId(), Math::max),
+                Math::max);
         // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {
@@ -77,11 +82,11 @@ public final class TransactionContext {
     }
 
     public TransactionId nextTransactionId() {
-        return new TransactionId(epoch, lastTransactionNumber.incrementAndGet());
+        return new TransactionId(pipeline.epoch(), lastTransactionNumber.incrementAndGet());
     }
 
     public TransactionStatus status(TransactionId id) {
-        return pipeline.status(id, epoch, lastTransactionNumber.get());
+        return pipeline.status(id, lastTransactionNumber.get());
     }
 
     /** Returns a new catalog object ID. IDs are not reused after a rollback. */

@@ -4,14 +4,18 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A transaction ID such as {@code 3-1042}. A database never reuses an ID, even after a crash.
+ * A transaction ID such as {@code 3-1042}. A database never reuses the ID of a transaction that may write, even after a
+ * crash.
  *
- * @param epoch the epoch, which starts at 1 and increases each time the database is opened
+ * @param epoch the epoch, which starts at 1 and increases each time the database is opened or a leader is elected
  * @param number the sequence number within the epoch, starting at 1
  */
 public record TransactionId(long epoch, long number) {
+    /** The epoch of transactions that began on a follower. They cannot write, and their outcomes are not tracked. */
+    public static final long FOLLOWER_EPOCH = 0;
+
     public TransactionId {
-        if (epoch <= 0 || number <= 0) {
+        if (epoch < 0 || number <= 0) {
             throw new IllegalArgumentException("invalid transaction ID " + epoch + "-" + number);
         }
     }

@@ -52,19 +52,25 @@ public final class TransactionOutcomes {
         unknown.add(id.number());
     }
 
+    /** Forgets the unknown outcomes, which the start of a new epoch has settled. */
+    public void clearUnknown() {
+        unknown.clear();
+    }
+
     /**
      * Returns the status of a transaction that is neither in progress nor prepared.
      *
      * @param lastNumber the last transaction number assigned in the current epoch
      */
     public TransactionStatus statusOf(TransactionId id, long currentEpoch, long lastNumber) {
-        boolean current = id.epoch() == currentEpoch;
-        if (id.epoch() > currentEpoch || (current && (id.number() > lastNumber || unknown.contains(id.number())))) {
-            return TransactionStatus.UNKNOWN;
-        }
+
         EpochOutcomes epoch = epochs.get(id.epoch());
         if (epoch != null && epoch.isCommitted(id.number())) {
             return TransactionStatus.COMMITTED;
+        }
+        boolean open = id.epoch() == currentEpoch && (id.number() > lastNumber || unknown.contains(id.number()));
+        if (open || id.epoch() > currentEpoch || id.epoch() == TransactionId.FOLLOWER_EPOCH) {
+            return TransactionStatus.UNKNOWN;
         }
         return isTracked(id, epoch, currentEpoch) ? TransactionStatus.ROLLED_BACK : TransactionStatus.UNKNOWN;
     }

@@ -1,6 +1,7 @@
 package org.tarndb.txn.commit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -16,7 +16,6 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.quorum.Quorum;
 import org.tarndb.txn.status.TransactionId;
 
 class CommitPipelineTest {
@@ -66,7 +65,7 @@ class CommitPipelineTest {
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
 
     private PendingCommit createSchema(String name) {
-        return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name)), CommitMode.DEFAULT, null);
+        return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name)), Durability.DEFAULT, null);
     }
 
     @Test
@@ -135,46 +134,26 @@ class CommitPipelineTest {
         assertSame(before, pipeline.tipFor(reader));
     }
 
-    /** A quorum that, once enabled, acknowledges each record from within {@link #onAppend}. */
-    private static final class ReentrantQuorum implements Quorum {
-        private @Nullable Listener listener;
-        private boolean enabled;
+    @Test
+    void localChangeSharesCsnAndOutcomeOfPredecessor() {
+        journal.start(pipeline);
+        PendingCommit first = createSchema("first");
+        PendingCommit kept = pipeline.prepareLocal(tip -> tip);
+        PendingCommit second = createSchema("second");
+        PendingCommit lost = pipeline.prepareLocal(tip -> tip);
+        assertEquals(List.of(1L, 1L, 2L, 2L), List.of(first.csn(), kept.csn(), second.csn(), lost.csn()));
 
-        @Override
-        public void start(Listener newListener) {
-            listener = newListener;
-        }
-
-        @Override
-        public void onAppend(long csn) {
-            if (enabled && listener != null) {
-                listener.onAcknowledged(csn);
-            }
-        }
-
-        @Override
-        public void close() {}
+        pipeline.failed(second.csn(), false, new TarnException(ErrorCode.DISK_FULL, "injected"));
+        assertTrue(lost.isCascadingRollback());
+        assertFalse(kept.isDecided());
+        pipeline.durable(first.csn());
+        assertSame(kept.version(), pipeline.confirmed());
     }
 
     @Test
-    void handlesAcknowledgmentDuringDecisionAppend() {
-        ReentrantQuorum quorum = new ReentrantQuorum();
-        CommitPipeline replicated = new CommitPipeline(
-                ConfirmedState.of(DatabaseVersion.empty()),
-                journal,
-                new QuorumOptions(quorum, Long.MAX_VALUE, Clock.system()),
-                version -> {});
-        journal.start(replicated);
-        quorum.start(replicated::acknowledge);
-        CommitMode synchronous = CommitMode.DEFAULT.withSynchronous(true);
-        PendingCommit first =
-                replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("first")), synchronous, null);
-        PendingCommit second =
-                replicated.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema("second")), synchronous, null);
-        quorum.enabled = true;
-        replicated.acknowledge(first.csn());
-        journal.acknowledge();
-        assertTrue(first.isConfirmed());
-        assertTrue(second.isConfirmed());
+    void followerAcceptsOnlyLocalChanges() {
+        pipeline.stepDown(new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "follower"));
+        assertThrows(TarnException.class, () -> createSchema("s"));
+        assertTrue(pipeline.prepareLocal(tip -> tip).isConfirmed());
     }
 }

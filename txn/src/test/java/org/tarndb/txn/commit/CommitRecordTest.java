@@ -125,7 +125,7 @@ class CommitRecordTest {
         for (long seed = 0; seed < 1_000; seed++) {
             Changes changes = randomChanges(new Random(seed));
             JournalRecord record = CommitRecord.encode(changes);
-            Changes read = ((JournalEntry.Commit) CommitRecord.decode(record, "the test")).changes();
+            Changes read = CommitRecord.decode(record, "the test").changes();
             assertArrayEquals(bytes(record), bytes(CommitRecord.encode(read)), "seed " + seed);
             assertEquals(changes.writeSet().size(), read.writeSet().size());
             assertEquals(changes.catalogChanges().size(), read.catalogChanges().size());

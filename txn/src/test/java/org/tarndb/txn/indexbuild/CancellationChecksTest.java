@@ -31,11 +31,11 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.RowGate;
@@ -121,7 +121,7 @@ class CancellationChecksTest {
     }
 
     private void prepare(Changes changes) {
-        pipeline.prepare(changes, CommitMode.DEFAULT, null);
+        pipeline.prepare(changes, Durability.DEFAULT, null);
         journal.acknowledgeAll();
     }
 

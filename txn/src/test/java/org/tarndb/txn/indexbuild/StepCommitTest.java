@@ -22,6 +22,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.journal.ControlledJournal;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -30,7 +31,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -63,8 +63,8 @@ class StepCommitTest {
     @BeforeEach
     void registerIndex() {
         journal.start(pipeline);
-        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), CommitMode.DEFAULT, null);
-        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateTable(TABLE)), Durability.DEFAULT, null);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(INDEX)), Durability.DEFAULT, null);
         write(1, 4);
         journal.acknowledgeAll();
     }
@@ -76,7 +76,7 @@ class StepCommitTest {
             byte[] row = TABLE.layout().encode(new Object[] {a, a, 0L});
             writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row);
         }
-        return pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
+        return pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
     }
 
     /** Returns a step over the next {@code rows} rows, ready to be installed. */
@@ -174,7 +174,7 @@ class StepCommitTest {
         for (long a = 5; a <= 204 - StepCommit.MIN_LATCHED_CHANGES; a++) {
             deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), WriteSet.DELETED);
         }
-        pipeline.prepare(Changes.ofRows(deletions), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofRows(deletions), Durability.DEFAULT, null);
         pipeline.prepare(step, null); // The remaining changes are exempt from the time budget.
         assertIndexMatchesRows();
     }
@@ -188,7 +188,7 @@ class StepCommitTest {
                 new IndexShape(List.of(new IndexColumn(1, false, false)), false).withIncluded(List.of(2)),
                 false,
                 IndexState.BUILDING);
-        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(covering)), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(covering)), Durability.DEFAULT, null);
         BuildState state = BuildState.find(pipeline.tip(), covering);
         assertNotNull(state);
         TreeBuilder<byte[]> entries = Tree.builder();
@@ -201,7 +201,7 @@ class StepCommitTest {
         StepTree tree = new StepTree(state.entries(), BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
         WriteSet writeSet = WriteSet.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(2L), TABLE.layout().encode(new Object[] {2L, 2L, 7L}));
-        pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         pipeline.prepare(
                 new StepCommit(
                         covering,
@@ -220,14 +220,14 @@ class StepCommitTest {
         StepCommit step = step(100);
         WriteSet writeSet = WriteSet.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(9L), TABLE.layout().encode(new Object[] {9L, 1L, 0L}));
-        pipeline.prepare(Changes.ofRows(writeSet), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Conflicting.class, assertAbandoned(step));
     }
 
     @Test
     void abandonsStepWhenIndexIsDropped() {
         StepCommit step = step(100);
-        pipeline.prepare(Changes.ofCatalog(new CatalogChange.DropIndex(INDEX)), CommitMode.DEFAULT, null);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.DropIndex(INDEX)), Durability.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Stale.class, assertAbandoned(step));
     }
 }

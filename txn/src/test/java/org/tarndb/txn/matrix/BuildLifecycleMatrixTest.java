@@ -15,8 +15,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  * writer must not be affected.
  */
 class BuildLifecycleMatrixTest {
-    private static final List<WriterOutcome> OUTCOMES =
-            List.of(WriterOutcome.CONFIRMED, WriterOutcome.JOURNAL_ERROR, WriterOutcome.LIMBO_TIMEOUT);
+    private static final List<WriterOutcome> OUTCOMES = List.of(WriterOutcome.CONFIRMED, WriterOutcome.JOURNAL_ERROR);
     private static final List<Change> CHANGES = List.of(Change.INSERT, Change.UPDATE_OF_KEY, Change.MANY_ROWS);
 
     static Stream<Arguments> stages() {
@@ -33,7 +32,7 @@ class BuildLifecycleMatrixTest {
                             new TableSetup(Change.ROWS, KeyKind.PLAIN, true, 2),
                             outcome.script("T", change, 4, 100L),
                             BuildScripts.interrupted(stage, Event.CANCEL),
-                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 174 : 42,
+                            42,
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> checkWriter(simulation, outcome, change));
         }
@@ -48,7 +47,7 @@ class BuildLifecycleMatrixTest {
                             new TableSetup(Change.ROWS, KeyKind.PLAIN, stage % 2 == 0, 2),
                             outcome.script("T", change, 4, 100L),
                             BuildScripts.interrupted(stage, Event.PAUSE, Event.RUN, Event.RESUME),
-                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 484 : 222,
+                            222,
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> {
                                 checkWriter(simulation, outcome, change);
@@ -68,7 +67,7 @@ class BuildLifecycleMatrixTest {
                                 new TableSetup(Change.ROWS, KeyKind.PLAIN, true, 2),
                                 outcome.script("T", change, 4, 100L),
                                 BuildScripts.interrupted(stage, Event.DROP_TABLE, dropOutcome),
-                                outcome == WriterOutcome.LIMBO_TIMEOUT ? 318 : 78,
+                                78,
                                 simulation -> outcome.begin(simulation, "T"),
                                 simulation -> {
                                     BuildPhase end = simulation.finalBuildPhase();
@@ -89,7 +88,7 @@ class BuildLifecycleMatrixTest {
                             new TableSetup(Change.ROWS, KeyKind.PLAIN, stage % 2 == 0, 2),
                             outcome.script("T", change, 4, 100L),
                             build,
-                            outcome == WriterOutcome.LIMBO_TIMEOUT ? 4 * (241 + stage) : 6 * (53 + stage),
+                            6 * (53 + stage),
                             simulation -> outcome.begin(simulation, "T"),
                             simulation -> {
                                 checkWriter(simulation, outcome, change);

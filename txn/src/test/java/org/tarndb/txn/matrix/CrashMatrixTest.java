@@ -61,7 +61,7 @@ class CrashMatrixTest {
             simulation.crashAndOpen(writerFirst);
             Map<Long, @Nullable Long> found = simulation.rows();
             switch (rejected ? WriterStage.IN_PROGRESS : writer) {
-                case CONFIRMED, QUORUM_CONFIRMED -> assertEquals(after, found);
+                case CONFIRMED -> assertEquals(after, found);
                 case RECORD_BEING_WRITTEN -> assertTrue(found.equals(before) || found.equals(after), found::toString);
                 default -> assertEquals(before, found);
             }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,19 +14,16 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.ManualBuild;
-import org.tarndb.txn.quorum.LocalQuorum;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -51,21 +47,14 @@ final class CrashSimulation implements AutoCloseable {
         IN_PROGRESS,
         PREPARED,
         RECORD_BEING_WRITTEN,
-        CONFIRMED,
-        QUORUM_UNDECIDED,
-        DECISION_NOT_WRITTEN,
-        QUORUM_CONFIRMED;
-
-        boolean isSynchronous() {
-            return compareTo(QUORUM_UNDECIDED) >= 0;
-        }
+        CONFIRMED;
 
         /**
          * Returns whether the combination is reachable. Confirming the activation also flushes an earlier writer's
          * record, so that writer cannot still be pending.
          */
         boolean isReachable(boolean beforeBuild, BuildStage build) {
-            boolean settled = this == IN_PROGRESS || this == CONFIRMED || this == QUORUM_CONFIRMED;
+            boolean settled = this == IN_PROGRESS || this == CONFIRMED;
             return settled || !beforeBuild || build != BuildStage.ACTIVATED;
         }
     }
@@ -76,7 +65,7 @@ final class CrashSimulation implements AutoCloseable {
 
     private final long seed;
     private SimulatedFileSystem files = new SimulatedFileSystem();
-    private LocalQuorum quorum = new LocalQuorum(1, 1);
+
     private TestDatabase db;
     private BuildStage reached = BuildStage.NOT_STARTED;
     private @Nullable Call<?> commit;
@@ -93,8 +82,7 @@ final class CrashSimulation implements AutoCloseable {
     }
 
     private TestDatabase open() {
-        quorum = new LocalQuorum(1, 1);
-        DatabaseOptions options = DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(Duration.ofDays(1));
+        DatabaseOptions options = DatabaseOptions.defaults();
         return TestDatabase.onYieldingFiles(seed, files, options, TWO_ROW_STEPS, HELD_THREADS, Simulation.TABLE);
     }
 
@@ -139,7 +127,7 @@ final class CrashSimulation implements AutoCloseable {
 
     void write(WriterStage stage, List<Op> ops) {
         Transaction transaction = db.begin();
-        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, stage.isSynchronous()));
+
         Actor actor = db.scheduler.actor("T");
         Call<?> statements = actor.call(() -> {
             for (Op op : ops) {
@@ -166,14 +154,9 @@ final class CrashSimulation implements AutoCloseable {
         } else if (stage != WriterStage.PREPARED) {
             journal().proceed();
         }
-        if (stage == WriterStage.DECISION_NOT_WRITTEN || stage == WriterStage.QUORUM_CONFIRMED) {
-            quorum.acknowledge(0, quorum.appendedCsn());
-        }
-        if (stage == WriterStage.QUORUM_CONFIRMED) {
-            journal().proceed();
-        }
+
         db.scheduler.runUntilIdle();
-        if (stage == WriterStage.CONFIRMED || stage == WriterStage.QUORUM_CONFIRMED) {
+        if (stage == WriterStage.CONFIRMED) {
             committing.result();
         }
         db.checkInvariants();

@@ -48,13 +48,8 @@ class DuplicateMatrixTest {
         }
     }
 
-    private static final List<WriterOutcome> OUTCOMES = List.of(
-            WriterOutcome.CONFIRMED,
-            WriterOutcome.JOURNAL_ERROR,
-            WriterOutcome.ROLLBACK,
-            WriterOutcome.QUORUM_CONFIRMED,
-            WriterOutcome.LIMBO_TIMEOUT,
-            WriterOutcome.LIMBO_TIMEOUT_BEFORE_JOURNAL);
+    private static final List<WriterOutcome> OUTCOMES =
+            List.of(WriterOutcome.CONFIRMED, WriterOutcome.JOURNAL_ERROR, WriterOutcome.ROLLBACK);
 
     static Stream<Arguments> cases() {
         return Stream.of(DuplicateCase.values())
@@ -62,12 +57,7 @@ class DuplicateMatrixTest {
     }
 
     private static int stride(WriterOutcome outcome) {
-        return switch (outcome) {
-            case QUORUM_CONFIRMED -> 298;
-            case LIMBO_TIMEOUT -> 158;
-            case LIMBO_TIMEOUT_BEFORE_JOURNAL, ROLLBACK -> 58;
-            default -> 26;
-        };
+        return outcome == WriterOutcome.ROLLBACK ? 58 : 26;
     }
 
     @ParameterizedTest

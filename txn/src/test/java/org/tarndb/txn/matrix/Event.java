@@ -23,8 +23,7 @@ record Event(String name, Consumer<Simulation> action) {
             new Event("build is paused", simulation -> simulation.build().pause());
     static final Event RESUME =
             new Event("build is resumed", simulation -> simulation.build().resume());
-    static final Event TIMEOUT =
-            new Event("quorum times out", simulation -> simulation.journal().timeOut());
+
     static final Event DROP_TABLE =
             new Event("the table is dropped", simulation -> simulation.drop().dropTable());
     static final Event DROP_INDEX =

@@ -3,20 +3,17 @@ package org.tarndb.txn.matrix;
 import java.util.List;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.TestDatabase;
-import org.tarndb.txn.quorum.LocalQuorum;
 
-/** A driver that applies journal and quorum events to both the database and the model. */
+/** A driver that applies journal events to both the database and the model. */
 final class JournalDriver {
     private final Simulation simulation;
     private final TestDatabase db;
     private final ModelPipeline pipeline;
-    private final LocalQuorum quorum;
 
-    JournalDriver(Simulation simulation, LocalQuorum quorum) {
+    JournalDriver(Simulation simulation) {
         this.simulation = simulation;
         this.db = simulation.db();
         this.pipeline = simulation.pipeline();
-        this.quorum = quorum;
     }
 
     void logWritten(WriterDriver writer) {
@@ -56,7 +53,7 @@ final class JournalDriver {
     void reject(ModelVersion commit) {
         if (commit.isPending() && !commit.durable) {
             db.journal.reject(csnOf(commit));
-            pipeline.reject(commit);
+            pipeline.rollBackFrom(commit);
             notifyRollback(commit);
         }
     }
@@ -70,26 +67,8 @@ final class JournalDriver {
         simulation.writers().forEach(writer -> writer.model.onRollback(first));
     }
 
-    void acknowledge() {
-        quorum.acknowledge(0, quorum.appendedCsn());
-        pipeline.acknowledge();
-    }
-
     void logAll() {
         db.journal.acknowledgeAll();
         pipeline.markAllDurable();
-    }
-
-    /** Advances time past the quorum timeout, which rolls back the oldest undecided commit and all later ones. */
-    void timeOut() {
-        ModelVersion first = pipeline.firstUndecided();
-        db.scheduler.advance(Simulation.LIMBO_TIMEOUT.toNanos());
-        if (first != null) {
-            simulation.writers().stream()
-                    .filter(writer -> writer.model.commit() == first)
-                    .forEach(WriterDriver::proceed);
-            pipeline.rollBackFrom(first);
-            notifyRollback(first);
-        }
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.txn.matrix.ModelVersion.Cursor;
 import org.tarndb.txn.matrix.ModelVersion.IndexState;
@@ -41,9 +40,9 @@ final class ModelPipeline {
         return versions;
     }
 
-    ModelVersion addRows(NavigableMap<Long, @Nullable Row> written, boolean synchronous) {
+    ModelVersion addRows(NavigableMap<Long, @Nullable Row> written) {
         ModelVersion tip = tip();
-        return add(Kind.TRANSACTION, apply(tip.rows, written), tip.index, tip.cursor, written, synchronous);
+        return add(Kind.TRANSACTION, apply(tip.rows, written), tip.index, tip.cursor, written);
     }
 
     /** Returns a copy of {@code rows} with a write set applied. A null value deletes the row. */
@@ -60,12 +59,12 @@ final class ModelPipeline {
     }
 
     ModelVersion addIndex(Kind kind, IndexState index, Cursor cursor) {
-        return add(kind, tip().rows, index, cursor, new TreeMap<>(), false);
+        return add(kind, tip().rows, index, cursor, new TreeMap<>());
     }
 
     /** Prepares a drop of the table. No writer can commit after it unless it rolls back. */
     ModelVersion dropTable() {
-        return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>(), false);
+        return add(Kind.DROPPED_TABLE, new TreeMap<>(), IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>());
     }
 
     private ModelVersion add(
@@ -73,9 +72,8 @@ final class ModelPipeline {
             NavigableMap<Long, Row> rows,
             IndexState index,
             Cursor cursor,
-            NavigableMap<Long, @Nullable Row> written,
-            boolean synchronous) {
-        ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor, written, synchronous);
+            NavigableMap<Long, @Nullable Row> written) {
+        ModelVersion added = new ModelVersion(++lastOrdinal, kind, rows, index, cursor, written);
         limbo.add(added);
         confirmReady();
         return added;
@@ -85,7 +83,6 @@ final class ModelPipeline {
     void markDurable(ModelVersion last) {
         limbo.forEach(version -> {
             version.durable |= version.ordinal <= last.ordinal;
-            version.decisionDurable |= version.decided && version.decidedAfter < last.ordinal;
         });
         confirmReady();
     }
@@ -94,29 +91,8 @@ final class ModelPipeline {
     void markAllDurable() {
         limbo.forEach(version -> {
             version.durable = true;
-            version.decisionDurable |= version.decided;
         });
         confirmReady();
-    }
-
-    /** Records the quorum's acknowledgment of all prepared commits. */
-    void acknowledge() {
-        limbo.stream()
-                .filter(version -> version.synchronous && !version.decided)
-                .forEach(version -> {
-                    version.decided = true;
-                    version.decidedAfter = lastOrdinal;
-                });
-    }
-
-    /** Returns the oldest commit that is waiting for the quorum, or null. */
-    @Nullable
-    ModelVersion firstUndecided() {
-        return first(version -> version.synchronous && !version.decided);
-    }
-
-    private @Nullable ModelVersion first(Predicate<ModelVersion> condition) {
-        return limbo.stream().filter(condition).findFirst().orElse(null);
     }
 
     private void confirmReady() {
@@ -124,14 +100,6 @@ final class ModelPipeline {
             confirmed = limbo.remove(0);
             confirmed.confirmed = true;
         }
-    }
-
-    /** Rejects the journal records from {@code first} on. Rejected quorum decisions are resubmitted. */
-    void reject(ModelVersion first) {
-        rollBackFrom(first);
-        limbo.stream()
-                .filter(version -> version.decidedAfter >= first.ordinal)
-                .forEach(version -> version.decidedAfter = lastOrdinal);
     }
 
     /** Rolls back {@code first} and all later commits. */

@@ -62,14 +62,7 @@ final class ModelVersion {
 
     final boolean hasTable;
     final boolean journaled;
-    final boolean synchronous;
     boolean durable;
-    /** Whether the quorum has acknowledged the commit and the decision record has been submitted to the journal. */
-    boolean decided;
-    /** The ordinal of the last commit that precedes the decision record in the journal. */
-    long decidedAfter;
-
-    boolean decisionDurable;
     boolean confirmed;
     boolean rolledBack;
 
@@ -79,8 +72,7 @@ final class ModelVersion {
             NavigableMap<Long, Row> rows,
             IndexState index,
             Cursor cursor,
-            NavigableMap<Long, @Nullable Row> written,
-            boolean synchronous) {
+            NavigableMap<Long, @Nullable Row> written) {
         this.ordinal = ordinal;
         this.kind = kind;
         this.rows = Collections.unmodifiableNavigableMap(rows);
@@ -89,15 +81,14 @@ final class ModelVersion {
         this.written = written;
         this.hasTable = kind != Kind.DROPPED_TABLE;
         this.journaled = kind != Kind.STEP;
-        this.synchronous = synchronous;
     }
 
     static ModelVersion start(NavigableMap<Long, Row> rows) {
-        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>(), false);
+        return new ModelVersion(0, Kind.START, rows, IndexState.ABSENT, Cursor.NOTHING, new TreeMap<>());
     }
 
     boolean isConfirmable() {
-        return (!journaled || durable) && (!synchronous || decisionDurable);
+        return !journaled || durable;
     }
 
     boolean isBuildCommit() {

@@ -28,7 +28,6 @@ final class ModelWriter {
     final KeyKind kind;
     final boolean unique;
     final boolean repeatableRead;
-    final boolean synchronous;
 
     private State state = State.IDLE;
     private NavigableMap<Long, @Nullable Row> writeSet = new TreeMap<>();
@@ -50,15 +49,13 @@ final class ModelWriter {
             ModelLocks locks,
             KeyKind kind,
             boolean unique,
-            boolean repeatableRead,
-            boolean synchronous) {
+            boolean repeatableRead) {
         this.name = name;
         this.pipeline = pipeline;
         this.locks = locks;
         this.kind = kind;
         this.unique = unique;
         this.repeatableRead = repeatableRead;
-        this.synchronous = synchronous;
     }
 
     State state() {
@@ -225,7 +222,7 @@ final class ModelWriter {
         } else if (isDuplicate()) {
             error = ErrorCode.UNIQUE_VIOLATION;
         } else {
-            commit = pipeline.addRows(writeSet, synchronous);
+            commit = pipeline.addRows(writeSet);
         }
         end();
         if (error == null && commit != null) {

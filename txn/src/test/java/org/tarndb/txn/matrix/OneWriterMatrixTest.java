@@ -24,10 +24,8 @@ class OneWriterMatrixTest {
     /** Returns the sampling interval for the default test budget. Longer scripts have more interleavings. */
     private static int stride(WriterOutcome outcome, boolean unique) {
         int stride = switch (outcome) {
-            case QUORUM_CONFIRMED -> 283;
-            case QUORUM_FASTER_THAN_JOURNAL -> 653;
-            case LIMBO_TIMEOUT, SAVEPOINT_ROLLBACK, CONFLICT, STATEMENT_CANCELED -> 113;
-            case LIMBO_TIMEOUT_BEFORE_JOURNAL -> 53;
+            case SAVEPOINT_ROLLBACK, CONFLICT, STATEMENT_CANCELED -> 113;
+
             default -> 19;
         };
         return unique ? stride : 3 * stride;

@@ -74,24 +74,6 @@ record Script(String name, List<Event> events) {
                     (simulation, driver) -> simulation.journal().failJournal(driver));
         }
 
-        Builder acknowledged() {
-            return add(
-                    "quorum acknowledges",
-                    (simulation, driver) -> simulation.journal().acknowledge());
-        }
-
-        Builder decisionWritten() {
-            return add(
-                    "decision written",
-                    (simulation, driver) -> simulation.journal().logAll());
-        }
-
-        Builder timeOut() {
-            return add(
-                    "quorum times out",
-                    (simulation, driver) -> simulation.journal().timeOut());
-        }
-
         Builder cancelStatement() {
             return add("statement canceled", Simulation::cancelStatement);
         }

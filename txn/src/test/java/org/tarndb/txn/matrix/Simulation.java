@@ -21,15 +21,13 @@ import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
-import org.tarndb.txn.quorum.LocalQuorum;
 
 /** A harness that runs a schedule against a real database and the reference model, comparing them after each event. */
 final class Simulation implements AutoCloseable {
     static final TableName INDEX = new TableName("public", "I");
-    static final Duration LIMBO_TIMEOUT = Duration.ofSeconds(5);
+
     static final TableSpec TABLE = TestDatabase.table(column("B"), column("C"), column("D"));
-    private static final DatabaseOptions OPTIONS =
-            DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1)).withLimboTimeout(LIMBO_TIMEOUT);
+    private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1));
 
     private final TableSetup setup;
     private final TestDatabase db;
@@ -45,13 +43,13 @@ final class Simulation implements AutoCloseable {
 
     Simulation(TableSetup setup) {
         this.setup = setup;
-        LocalQuorum quorum = new LocalQuorum(1, 1);
+
         BuildOptions options = BuildOptions.DEFAULT.withStepRows(setup.stepRows());
-        db = new TestDatabase(1, OPTIONS.withQuorum(quorum), options, TABLE);
+        db = new TestDatabase(1, OPTIONS, options, TABLE);
         pipeline = new ModelPipeline(load());
         checker = new ConsistencyChecker(db, pipeline, setup);
         build = new BuildDriver(this, setup, options);
-        journal = new JournalDriver(this, quorum);
+        journal = new JournalDriver(this);
         drop = new DropDriver(this);
     }
 
@@ -97,9 +95,9 @@ final class Simulation implements AutoCloseable {
     // Writers
 
     /** Begins a transaction in both the database and the model. */
-    WriterDriver begin(String name, boolean repeatableRead, boolean synchronous) {
+    WriterDriver begin(String name, boolean repeatableRead) {
         WriterDriver writer = new WriterDriver(
-                db, new ModelWriter(name, pipeline, locks, setup.kind(), setup.unique(), repeatableRead, synchronous));
+                db, new ModelWriter(name, pipeline, locks, setup.kind(), setup.unique(), repeatableRead));
         writers.put(name, writer);
         return writer;
     }
@@ -187,10 +185,7 @@ final class Simulation implements AutoCloseable {
     void finish() {
         playLast("build is resumed", build::resume);
         for (int i = 0; i < 20 && !isQuiescent(); i++) {
-            playLast("quorum and journal acknowledge all records", () -> {
-                journal.acknowledge();
-                journal.logAll();
-            });
+            playLast("journal acknowledges all records", journal::logAll);
             writers.values().stream().filter(WriterDriver::isIdle).forEach(WriterDriver::rollback);
             playLast("build continues", build::run);
         }

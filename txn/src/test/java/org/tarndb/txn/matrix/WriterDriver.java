@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.Savepoint;
@@ -18,7 +17,6 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.TransactionInfo;
-import org.tarndb.txn.commit.CommitMode;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A driver that runs one transaction in both the database and the model. */
@@ -38,7 +36,6 @@ final class WriterDriver {
         actor.hold();
         transaction = db.database.begin(
                 model.repeatableRead ? IsolationLevel.REPEATABLE_READ : IsolationLevel.READ_COMMITTED, false);
-        transaction.setCommitMode(new CommitMode(Durability.DEFAULT, model.synchronous));
     }
 
     boolean isIdle() {

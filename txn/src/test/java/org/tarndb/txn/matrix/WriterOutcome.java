@@ -5,27 +5,21 @@ import org.jspecify.annotations.Nullable;
 
 /** The intended ending of a writer. Other events in the schedule can make it fail earlier. */
 enum WriterOutcome {
-    CONFIRMED(false, builder -> builder.prepare().logWritten()),
-    JOURNAL_ERROR(false, builder -> builder.prepare().failJournal()),
-    ROLLBACK(false, Script.Builder::rollback),
+    CONFIRMED(builder -> builder.prepare().logWritten()),
+    JOURNAL_ERROR(builder -> builder.prepare().failJournal()),
+    ROLLBACK(Script.Builder::rollback),
     /** The writer rolls back to a savepoint and commits without the change. */
-    SAVEPOINT_ROLLBACK(false, builder -> builder.rollbackToSavepoint().prepare().logWritten()),
-    QUORUM_CONFIRMED(
-            true, builder -> builder.prepare().logWritten().acknowledged().decisionWritten()),
-    QUORUM_FASTER_THAN_JOURNAL(
-            true, builder -> builder.prepare().acknowledged().logWritten().decisionWritten()),
-    LIMBO_TIMEOUT(true, builder -> builder.prepare().logWritten().timeOut()),
-    LIMBO_TIMEOUT_BEFORE_JOURNAL(true, builder -> builder.prepare().timeOut()),
-    /** The writer takes a {@code REPEATABLE READ} snapshot first and fails if its row changes afterward. */
-    CONFLICT(false, builder -> builder.prepare().logWritten()),
-    /** The writer's statement is canceled if it is blocked. */
-    STATEMENT_CANCELED(false, builder -> builder.cancelStatement().prepare().logWritten());
+    SAVEPOINT_ROLLBACK(builder -> builder.rollbackToSavepoint().prepare().logWritten()),
 
-    final boolean synchronous;
+    /** The writer takes a {@code REPEATABLE READ} snapshot first and fails if its row changes afterward. */
+    CONFLICT(builder -> builder.prepare().logWritten()),
+    /** The writer's statement is canceled if it is blocked. */
+    STATEMENT_CANCELED(builder -> builder.cancelStatement().prepare().logWritten());
+
     private final UnaryOperator<Script.Builder> events;
 
-    WriterOutcome(boolean synchronous, UnaryOperator<Script.Builder> events) {
-        this.synchronous = synchronous;
+    WriterOutcome(UnaryOperator<Script.Builder> events) {
+
         this.events = events;
     }
 
@@ -46,6 +40,6 @@ enum WriterOutcome {
     }
 
     void begin(Simulation simulation, String writer) {
-        simulation.begin(writer, this == CONFLICT, synchronous);
+        simulation.begin(writer, this == CONFLICT);
     }
 }

@@ -124,8 +124,7 @@ class TransactionOutcomesTest {
         assertEquals("3-1042", id.toString());
         assertEquals(id, TransactionId.parse("3-1042"));
         for (String invalid :
-                new String[] {"", "3", "-", "3-", "-4", "0-1", "1-0", "1--1", "a-b", "1-1 ", "99999999999999999999-1"
-                }) {
+                new String[] {"", "3", "-", "3-", "-4", "1-0", "1--1", "a-b", "1-1 ", "99999999999999999999-1"}) {
             TarnException error = assertThrows(TarnException.class, () -> TransactionId.parse(invalid), invalid);
             assertTrue(String.valueOf(error.getMessage()).contains("\"" + invalid + "\""));
         }

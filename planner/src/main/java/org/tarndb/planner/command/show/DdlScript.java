@@ -67,7 +67,7 @@ final class DdlScript {
         script.addIndexesAndForeignKeys();
         script.addComments(address -> address.kind() == ObjectKind.SCHEMA || script.objects.containsKey(address.id()));
         catalog.publications().values().forEach(script::addPublication);
-        // Options come last, so that loading does not wait for a quorum or retain history.
+        // Options come last, so that loading does not retain history.
         script.addTableOptions();
         catalog.properties()
                 .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));

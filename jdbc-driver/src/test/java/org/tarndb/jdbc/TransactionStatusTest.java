@@ -15,7 +15,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,37 +32,11 @@ import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.quorum.Quorum;
 
-/** Tests synchronous commits, transaction status and the monitoring views through JDBC. */
-class SynchronousTest {
+/** Tests transaction status and the monitoring views through JDBC. */
+class TransactionStatusTest {
     @TempDir
     private Path directory;
-
-    /** A quorum that signals each appended record and acknowledges only on request. */
-    private static final class TestQuorum implements Quorum {
-        private volatile Listener listener = csn -> {};
-        private volatile CountDownLatch recordAppended = new CountDownLatch(0);
-        private volatile long lastCsn;
-
-        @Override
-        public void start(Listener newListener) {
-            listener = newListener;
-        }
-
-        @Override
-        public void onAppend(long csn) {
-            lastCsn = csn;
-            recordAppended.countDown();
-        }
-
-        void acknowledge() {
-            listener.onAcknowledged(lastCsn);
-        }
-
-        @Override
-        public void close() {}
-    }
 
     /** Releases a pending commit, so that a failing test does not hang while closing its connection. */
     private interface Cleanup extends AutoCloseable {
@@ -73,11 +46,6 @@ class SynchronousTest {
 
     private static Connection connect(SqlEngine engine) throws SQLException {
         return new TarnConnection(ConnectionSettings.of("mem:"), engine.openSession());
-    }
-
-    private static SqlEngine inMemory(Quorum quorum, Duration timeout) {
-        DatabaseOptions options = DatabaseOptions.defaults().withQuorum(quorum).withLimboTimeout(timeout);
-        return new SqlEngine(Database.openInMemory("test", Env.system(), options), () -> {});
     }
 
     private static @Nullable Object queryValue(Connection connection, String sql) throws SQLException {
@@ -112,54 +80,24 @@ class SynchronousTest {
         });
     }
 
-    /** Waits until the commit is waiting for the quorum, which happens shortly after the record is appended. */
-    private static void awaitBlockedOnQuorum(Connection connection) throws SQLException {
-        List<@Nullable Object> reasons;
-        do {
-            reasons = column(connection, "SELECT waits_for FROM information_schema.tarn_limbo");
-        } while (!reasons.equals(List.of("QUORUM")));
-    }
-
     private static String status(Connection connection, String id) throws SQLException {
         return String.valueOf(queryValue(connection, "SELECT tarn_transaction_status('" + id + "')"));
     }
 
     @Test
-    void dataSourceSuppliesQuorum() throws Exception {
-        TestQuorum quorum = new TestQuorum();
-        TarnDataSource source = new TarnDataSource("jdbc:tarn:" + directory + ";limbo_timeout=3600s");
-        source.setSettingsCustomizer(settings -> settings.withQuorum(quorum));
-        try (Connection writer = source.getConnection();
-                Connection other = DriverManager.getConnection("jdbc:tarn:" + directory);
-                Cleanup cleanup = quorum::acknowledge) {
-            run(writer, "CREATE TABLE t (id INT PRIMARY KEY)");
-            writer.setAutoCommit(false);
-            run(writer, "SET TRANSACTION SYNCHRONOUS");
-            run(writer, "INSERT INTO t VALUES (1)");
-            quorum.recordAppended = new CountDownLatch(1);
-            CompletableFuture<Void> commit = commitInBackground(writer);
-            quorum.recordAppended.await();
-            assertEquals(List.of(), column(other, "SELECT id FROM t"));
-            quorum.acknowledge();
-            commit.get();
-            assertEquals(List.of(1), column(other, "SELECT id FROM t"));
-            TarnDataSource conflicting = new TarnDataSource("jdbc:tarn:" + directory);
-            conflicting.setSettingsCustomizer(settings -> settings.withQuorum(new TestQuorum()));
-            assertState("08001", conflicting::getConnection);
-        }
-    }
-
-    @Test
-    void viewsShowCommitWaitingForQuorum() throws Exception {
-        TestQuorum quorum = new TestQuorum();
-        SqlEngine engine = inMemory(quorum, Duration.ofDays(1));
+    void viewsShowPreparedCommit() throws Exception {
+        ControlledJournal journal = new ControlledJournal();
+        journal.setAutomatic(true);
+        SqlEngine engine = new SqlEngine(
+                Database.withJournal("test", Env.system(), DatabaseOptions.defaults(), BuildOptions.DEFAULT, journal),
+                () -> {});
         try (Database database = engine.database();
                 Connection writer = connect(engine);
                 Connection other = connect(engine);
-                Cleanup cleanup = quorum::acknowledge) {
+                Cleanup cleanup = journal::acknowledgeAll) {
             run(writer, "CREATE TABLE t (id INT PRIMARY KEY)");
             writer.setAutoCommit(false);
-            run(writer, "SET TRANSACTION SYNCHRONOUS");
+
             run(writer, "INSERT INTO t VALUES (1), (2)");
             String id = String.valueOf(queryValue(writer, "SELECT tarn_transaction_id()"));
             assertEquals("in progress", status(other, id));
@@ -169,22 +107,22 @@ class SynchronousTest {
                             other,
                             "SELECT transaction_id, state, isolation, is_read_only, statement, changed_rows"
                                     + " FROM information_schema.tarn_transactions"));
-            quorum.recordAppended = new CountDownLatch(1);
+            journal.setAutomatic(false);
             CompletableFuture<Void> commit = commitInBackground(writer);
-            quorum.recordAppended.await();
-            awaitBlockedOnQuorum(other);
+            Sql.await(
+                    () -> !database.limbo().isEmpty() && database.transactions().isEmpty());
             assertEquals("unknown", status(other, id));
             assertEquals(
-                    List.of(List.of(id, "TRANSACTION", "YES", 2L, "QUORUM", true)),
+                    List.of(List.of(id, "TRANSACTION", 2L, "JOURNAL", true)),
                     rows(
                             other,
-                            "SELECT transaction_id, kind, is_synchronous, changed_rows, waits_for, age_micros >= 0"
+                            "SELECT transaction_id, kind, changed_rows, waits_for, age_micros >= 0"
                                     + " FROM information_schema.tarn_limbo"));
             assertEquals(
-                    List.of(List.of(id, "PREPARED", "QUORUM")),
+                    List.of(List.of(id, "PREPARED", "JOURNAL")),
                     rows(other, "SELECT transaction_id, state, waits_for FROM information_schema.tarn_transactions"));
             assertEquals(List.of(), column(other, "SELECT id FROM t"));
-            quorum.acknowledge();
+            journal.acknowledgeAll();
             commit.get();
             assertEquals("committed", status(other, id));
             assertEquals(2, column(other, "SELECT id FROM t").size());
@@ -193,43 +131,9 @@ class SynchronousTest {
     }
 
     @Test
-    void rollsBackWhenQuorumTimesOut() throws Exception {
-        SqlEngine engine = inMemory(new TestQuorum(), Duration.ofMillis(1));
-        try (Database database = engine.database();
-                Connection connection = connect(engine)) {
-            run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
-            run(connection, "START TRANSACTION ASYNCHRONOUS");
-            run(connection, "CREATE TABLE safe (id VARCHAR(20) PRIMARY KEY) WITH (SYNCHRONOUS = TRUE)");
-            run(connection, "COMMIT");
-            run(connection, "INSERT INTO t VALUES (1)");
-            SQLException e =
-                    assertState("40000", () -> run(connection, "INSERT INTO safe VALUES (tarn_transaction_id())"));
-            assertTrue(String.valueOf(e.getMessage()).contains("limbo_timeout"), e::getMessage);
-            assertEquals(List.of(), column(connection, "SELECT id FROM safe"));
-
-            run(connection, "ALTER TABLE safe SET (SYNCHRONOUS = DEFAULT)");
-            run(connection, "INSERT INTO safe VALUES (tarn_transaction_id())");
-            assertEquals("committed", queryValue(connection, "SELECT tarn_transaction_status(id) FROM safe"));
-
-            run(connection, "SET SESSION CHARACTERISTICS AS TRANSACTION SYNCHRONOUS");
-            assertState("40000", () -> run(connection, "INSERT INTO t VALUES (2)"));
-            run(connection, "SET SESSION CHARACTERISTICS AS TRANSACTION ASYNCHRONOUS");
-            run(connection, "SET DATABASE SYNCHRONOUS TRUE");
-            run(connection, "INSERT INTO t VALUES (3)");
-            try (Connection fresh = connect(engine)) {
-                assertState("40000", () -> run(fresh, "INSERT INTO t VALUES (4)"));
-                run(fresh, "START TRANSACTION ASYNCHRONOUS");
-                run(fresh, "INSERT INTO t VALUES (5)");
-                run(fresh, "COMMIT");
-            }
-            assertEquals(List.of(1, 3, 5), column(connection, "SELECT id FROM t ORDER BY id"));
-        }
-    }
-
-    @Test
     void validatesSettings() throws Exception {
         try (Connection connection = Sql.connect()) {
-            assertState("22023", () -> run(connection, "SET DATABASE SYNCHRONOUS maybe"));
+            assertState("22023", () -> run(connection, "SET DATABASE RETENTION maybe"));
             assertState("42704", () -> run(connection, "SET DATABASE nothing TRUE"));
             assertState("42704", () -> run(connection, "CREATE TABLE t (a INT) WITH (nothing = 1)"));
             assertState("22023", () -> run(connection, "CREATE TABLE t (a INT) WITH (synchronous = 7)"));
