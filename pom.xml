@@ -23,6 +23,8 @@
     <module>txn</module>
     <module>planner</module>
     <module>jdbc-driver</module>
+    <module>extensions/junit</module>
+    <module>extensions/micrometer</module>
     <module>extensions/snapshots</module>
     <module>extensions/snapshots-dynamodb</module>
     <module>testing/interop</module>
@@ -57,6 +59,7 @@
     <jackson-databind.version>2.19.2</jackson-databind.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <parquet.version>1.16.0</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
@@ -65,8 +68,11 @@
     <aws-sdk.version>2.57.8</aws-sdk.version>
     <derby.version>10.16.1.1</derby.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <jooq.version>3.19.40</jooq.version>
+    <mybatis.version>3.6.0</mybatis.version>
     <quartz.version>2.5.2</quartz.version>
-    <spring-batch.version>5.2.3</spring-batch.version>
+    <spring-batch.version>6.1.0</spring-batch.version>
+    <spring-jdbc.version>7.1.0</spring-jdbc.version>
     <spring-session.version>3.5.7</spring-session.version>
     <errorprone.version>2.42.0</errorprone.version>
     <h2.version>2.5.252</h2.version>
@@ -136,6 +142,16 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-junit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-interop</artifactId>
   <name>Tarn interoperability tests</name>
-  <description>Reads published tables with other Iceberg and Parquet implementations, and loads real schemas</description>
+  <description>Reads published tables with other Iceberg and Parquet implementations, and runs real frameworks</description>
   <properties>
     <module.name>org.tarndb.interop</module.name>
     <maven.install.skip>true</maven.install.skip>
@@ -78,31 +78,42 @@
       <version>${duckdb.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Only the SQL scripts in these jars are used. -->
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-junit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jooq</groupId>
+      <artifactId>jooq</artifactId>
+      <version>${jooq.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>${mybatis.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.quartz-scheduler</groupId>
       <artifactId>quartz</artifactId>
       <version>${quartz.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.batch</groupId>
       <artifactId>spring-batch-core</artifactId>
       <version>${spring-batch.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>${spring-jdbc.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only the SQL script in this jar is used. -->
     <dependency>
       <groupId>org.springframework.session</groupId>
       <artifactId>spring-session-jdbc</artifactId>

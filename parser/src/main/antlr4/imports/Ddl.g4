@@ -253,6 +253,15 @@ truncate
     : TRUNCATE TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
     ;
 
+lockTables
+    : LOCK TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* (IN tableLockMode MODE)? NOWAIT?
+    ;
+
+tableLockMode
+    : (ACCESS | ROW)? (SHARE | EXCLUSIVE)
+    | SHARE (UPDATE | ROW) EXCLUSIVE
+    ;
+
 analyze
     : ((ANALYZE | ANALYSE) VERBOSE? | VACUUM FULL? FREEZE? VERBOSE? (ANALYZE | ANALYSE)?)
         (LPAREN explainOption (COMMA explainOption)* RPAREN)? (analyzeTarget (COMMA analyzeTarget)*)?

@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.ArrayValue;
@@ -40,9 +41,10 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.metrics.Metrics;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
-final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, TransactionProbe {
+final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, TransactionProbe, MetricsProbe {
     private static final String ISOLATION_SETTING = "transaction_isolation";
 
     /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
@@ -199,6 +201,12 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
     @Override
     public void setCopyOutput(@Nullable Writer output) throws SQLException {
         runLocked(() -> session.setCopyOutput(output));
+    }
+
+    @Override
+    public Supplier<Optional<Metrics>> metrics() throws SQLException {
+        String name = callLocked(session::databaseName);
+        return () -> Optional.ofNullable(TarnDriver.SESSIONS.findMetrics(name));
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.tarndb.storage.error.TarnException;
 public final class TarnDriver implements Driver {
     static final String URL_PREFIX = "jdbc:tarn:";
 
-    private static final SessionFactory SESSIONS = SessionFactory.load();
+    static final SessionFactory SESSIONS = SessionFactory.load();
 
     static {
         try {

@@ -36,6 +36,7 @@ class ArchitectureTest extends ArchitectureSuite {
                         "org.tarndb.jdbc..",
                         "org.tarndb.planner.api",
                         "org.tarndb.storage.error",
+                        "org.tarndb.storage.metrics",
                         "org.tarndb.storage.type")
                 .because("every front end must work through the same engine API")
                 .check(classes);

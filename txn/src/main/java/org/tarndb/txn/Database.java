@@ -3,14 +3,22 @@ package org.tarndb.txn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalStatistics;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -38,11 +46,13 @@ import org.tarndb.txn.view.VersionReadView;
 /** An open database: the entry point for transactions, backups and monitoring. Thread-safe. */
 public final class Database implements AutoCloseable {
     private final DatabaseRuntime runtime;
+    private final AtomicLong lastSessionId = new AtomicLong();
     /** Cached so that readers of the same version share one view. */
     private volatile VersionReadView confirmedView;
 
     private Database(DatabaseRuntime runtime) {
         this.runtime = runtime;
+        runtime.metrics.defer(() -> DatabaseMetrics.register(runtime, runtime.metrics));
         this.confirmedView = VersionReadView.of(runtime.pipeline.confirmed());
     }
 
@@ -58,7 +68,29 @@ public final class Database implements AutoCloseable {
      */
     public static Database withJournal(
             String name, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable Journal journal) {
-        return new Database(DatabaseRuntime.startInMemory(name, env, options, buildOptions, journal));
+        return new Database(
+                DatabaseRuntime.startInMemory(name, env, options, buildOptions, journal, DatabaseVersion.empty()));
+    }
+
+    /**
+     * Creates an independent in-memory copy of the newest confirmed version of this in-memory database. The trees are
+     * shared, so the cost depends only on the size of the catalog. Unfinished builds start over in the copy. Publications
+     * are omitted, because both databases would write to the same location.
+     */
+    public Database fork(String name, DatabaseOptions options) {
+        DatabaseVersion version = sequences().withCurrentPositions(confirmedVersion());
+        for (PublicationDef publication : version.catalog().publications().values()) {
+            version = version.withCatalog(version.catalog().withoutPublication(publication.name()));
+        }
+        for (TableDef table : version.catalog().tables()) {
+            for (IndexDef index : table.indexes()) {
+                if (!index.isActive()) {
+                    TableVersion data = Objects.requireNonNull(version.table(table.id()));
+                    version = version.withTable(table.id(), data.withIndex(IndexVersion.startBuild(index.id())));
+                }
+            }
+        }
+        return new Database(DatabaseRuntime.startInMemory(name, env(), options, BuildOptions.DEFAULT, null, version));
     }
 
     /**
@@ -227,6 +259,16 @@ public final class Database implements AutoCloseable {
     /** Returns the manager of online index builds. */
     public IndexBuilds builds() {
         return runtime.builds;
+    }
+
+    /** Returns the counters and gauges. */
+    public Metrics metrics() {
+        return runtime.metrics;
+    }
+
+    /** Creates the holder of a new session's advisory and table locks. */
+    public SessionLocks newSessionLocks() {
+        return new SessionLocks(runtime.context, lastSessionId.incrementAndGet());
     }
 
     /** Returns the counters of the sequences. */

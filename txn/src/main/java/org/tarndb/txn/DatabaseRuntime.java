@@ -13,6 +13,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.FileJournal;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalOptions;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
@@ -41,6 +42,7 @@ final class DatabaseRuntime {
     final String name;
     final Env env;
     final ExternalAccess externalAccess;
+    final Metrics metrics = new Metrics();
     final MemoryAccount memory;
     final VersionHistory history;
     final CommitPipeline pipeline;
@@ -64,9 +66,10 @@ final class DatabaseRuntime {
             BuildOptions buildOptions,
             @Nullable Journal journal,
             @Nullable RecoveredDatabase stored,
+            DatabaseVersion template,
             long epoch) {
         ConfirmedState initial = stored == null
-                ? ConfirmedState.of(DatabaseVersion.empty())
+                ? ConfirmedState.of(template)
                 : stored.recovered().state();
 
         DatabaseVersion version = initial.version();
@@ -132,10 +135,15 @@ final class DatabaseRuntime {
         }
     }
 
-    /** Starts an empty database without files. */
+    /** Starts a database without files from an initial version. */
     static DatabaseRuntime startInMemory(
-            String name, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable Journal journal) {
-        return new DatabaseRuntime(name, env, options, buildOptions, journal, null, 1);
+            String name,
+            Env env,
+            DatabaseOptions options,
+            BuildOptions buildOptions,
+            @Nullable Journal journal,
+            DatabaseVersion template) {
+        return new DatabaseRuntime(name, env, options, buildOptions, journal, null, template, 1);
     }
 
     /**
@@ -154,7 +162,15 @@ final class DatabaseRuntime {
                 files.journalFiles(),
                 JournalOptions.of(options.sync(), options.checkpointJournalBytes()),
                 recovered.journalEnd());
-        return new DatabaseRuntime(files.directory().toString(), env, options, buildOptions, journal, stored, epoch);
+        return new DatabaseRuntime(
+                files.directory().toString(),
+                env,
+                options,
+                buildOptions,
+                journal,
+                stored,
+                DatabaseVersion.empty(),
+                epoch);
     }
 
     /** Stops background work and new commits first, then the checkpointer and the journal that they depend on. */

@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
@@ -225,6 +226,7 @@ public final class Transaction {
      */
     public void commit() {
         requireActive();
+        LongAdder outcome = context.aborts;
         try {
             PendingCommit commit = prepare();
             boolean own = false;
@@ -236,8 +238,16 @@ public final class Transaction {
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());
             }
+            outcome = context.commits;
         } finally {
             state.releaseMemory();
+            count(outcome);
+        }
+    }
+
+    private void count(LongAdder outcome) {
+        if (writing) {
+            outcome.increment();
         }
     }
 
@@ -305,6 +315,7 @@ public final class Transaction {
         if (active) {
             end();
             state.releaseMemory();
+            count(context.aborts);
         }
     }
 

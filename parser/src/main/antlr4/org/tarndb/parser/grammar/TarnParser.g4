@@ -43,6 +43,7 @@ statement
     | createSchema
     | createExtension
     | truncate
+    | lockTables
     | startTransaction
     | commit
     | rollback

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -27,6 +28,7 @@ import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
@@ -310,6 +312,20 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 name,
                 member,
                 context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitLockTables(TarnParser.LockTablesContext context) {
+        LockTables.Mode mode = context.tableLockMode() == null
+                ? LockTables.Mode.ACCESS_EXCLUSIVE
+                : LockTables.Mode.valueOf(context.tableLockMode().children.stream()
+                        .map(word -> word.getText().toUpperCase(Locale.ROOT))
+                        .collect(Collectors.joining("_")));
+        return new LockTables(
+                builders.names.qualified(context.qualifiedName()),
+                mode,
+                context.NOWAIT() != null,
                 source.position(context));
     }
 

@@ -45,6 +45,7 @@ import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Insert.ConflictClause;
 import org.tarndb.parser.ast.statement.Insert.Overriding;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
@@ -366,6 +367,14 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         return out.add("CREATE SCHEMA ")
                 .addIf(node.ifNotExists(), "IF NOT EXISTS ")
                 .name(node.name());
+    }
+
+    @Override
+    public SqlBuffer visitLockTables(LockTables node) {
+        return out.add("LOCK TABLE ")
+                .list(node.tables(), out::name)
+                .add(" IN " + node.mode().name().replace('_', ' ') + " MODE")
+                .addIf(node.nowait(), " NOWAIT");
     }
 
     @Override

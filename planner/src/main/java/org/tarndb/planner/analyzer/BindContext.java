@@ -169,7 +169,7 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
-        stateful |= STATEFUL_FUNCTIONS.contains(name);
+        stateful |= STATEFUL_FUNCTIONS.contains(name) || name.contains("_advisory_");
         sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
         return call;
     }

@@ -104,6 +104,9 @@ public interface Session extends AutoCloseable {
     /** Returns the session time zone. */
     ZoneId zone();
 
+    /** Returns the real path of the database directory, or the address of an in-memory database. */
+    String databaseName();
+
     /** Returns the first existing schema of the search path, or null. */
     @Nullable
     String schema();

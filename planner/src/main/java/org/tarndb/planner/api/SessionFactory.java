@@ -1,6 +1,8 @@
 package org.tarndb.planner.api;
 
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.metrics.Metrics;
 
 /** The entry point of the engine API: opens sessions, and the databases behind them. Thread-safe. */
 public interface SessionFactory {
@@ -23,4 +25,12 @@ public interface SessionFactory {
      *     another process has the database open, or if recovery fails
      */
     Session open(ConnectionSettings settings);
+
+    /**
+     * Returns the metrics of a shared database, or null if it is not open. Never blocks.
+     *
+     * @param databaseName the result of {@link Session#databaseName}
+     */
+    @Nullable
+    Metrics findMetrics(String databaseName);
 }

@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -73,6 +74,9 @@ public final class CommandPlanner {
         }
         if (statement instanceof SetVariable node) {
             return setVariable(node);
+        }
+        if (statement instanceof LockTables node) {
+            return new LockTablesPlan(node);
         }
         if (statement instanceof SetConstraints node) {
             return setConstraints(node);

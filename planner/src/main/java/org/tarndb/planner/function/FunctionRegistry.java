@@ -35,7 +35,8 @@ public final class FunctionRegistry {
             new JsonFunctions(),
             new EnumFunctions(),
             new SeriesFunctions(),
-            new AggregateFunctions());
+            new AggregateFunctions(),
+            new AdvisoryLockFunctions());
 
     private static final List<Index> BUILT_IN =
             LIBRARIES.stream().map(Index::new).toList();

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.SessionLocks;
 
 /**
  * The services that a session offers to SQL functions. They must be called on the session's thread. The default
@@ -46,6 +47,18 @@ public interface SessionServices {
     default SessionCatalog catalog() {
         throw noSession();
     }
+
+    default SessionLocks locks() {
+        throw noSession();
+    }
+
+    /** Returns the session's own {@code lock_timeout}, or 0 if it has none. */
+    default long lockTimeoutNanos() {
+        return 0;
+    }
+
+    /** Reports a warning to the client. */
+    default void warn(String message) {}
 
     default Env env() {
         throw noSession();

@@ -22,10 +22,8 @@ final class UnsupportedFunctions {
             "(int4|int8|num|ts|tstz|date)(multi)?range",
             "geometric types",
             "point|line|lseg|box|polygon|circle",
-            "advisory locks",
-            "pg_(try_)?advisory_\\w+",
             "this PostgreSQL function",
-            "pg_(?!.*advisory)\\w+|txid_\\w+|has_\\w+_privilege|format_type|to_reg\\w+|hashtext\\w*|parse_ident"
+            "pg_\\w+|txid_\\w+|has_\\w+_privilege|format_type|to_reg\\w+|hashtext\\w*|parse_ident"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
             "XML",
             "xml\\w+|xpath\\w*");

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
@@ -19,6 +20,8 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which a running DDL or utility statement accesses its session. */
@@ -117,6 +120,11 @@ final class CommandSession implements SessionControl {
         session.requireAccessMode(modes.readOnly());
         session.transaction().begin(isolation(modes), modes.readOnly());
         setNextDurability(modes);
+    }
+
+    @Override
+    public void lock(Map<LockKey, LockMode> locks, boolean nowait) {
+        session.transaction().lockTable(locks, nowait, cancellation());
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -19,6 +20,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
@@ -41,6 +43,8 @@ public final class DatabaseRegistry implements SessionFactory {
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
+            ConnectionProperty logging = ConnectionProperty.LOG_MIN_DURATION_STATEMENT;
+            session.set(logging.key(), settings.value(logging).toLowerCase(Locale.ROOT));
             String schema = parsed.schema();
             if (schema != null) {
                 session.setSchema(schema);
@@ -75,9 +79,8 @@ public final class DatabaseRegistry implements SessionFactory {
         Path directory = path == null ? null : createDirectory(path);
         ExternalAccess access = parsed.access().protecting(directory);
         String key = directory == null ? settings.address() : directory.toString();
-        Opener opener = (address, options) -> directory == null
-                ? Database.openInMemory(address, Env.system(), options)
-                : Database.open(directory, Env.system(), options);
+        Opener opener = (address, options) ->
+                directory == null ? openInMemory(settings, options) : Database.open(directory, Env.system(), options);
         // Retry if the database closes between the lookup and the connect.
         while (true) {
             SharedDatabase database = isPrivate(settings)
@@ -88,6 +91,32 @@ public final class DatabaseRegistry implements SessionFactory {
                 return session;
             }
         }
+    }
+
+    private static Database openInMemory(ConnectionSettings settings, DatabaseOptions options) {
+        if (!settings.isSet(ConnectionProperty.TEMPLATE)) {
+            return Database.openInMemory(settings.address(), Env.system(), options);
+        }
+        String name = settings.value(ConnectionProperty.TEMPLATE);
+        Database template = findOpen(ConnectionSettings.MEMORY_PREFIX + name);
+        if (template == null) {
+            throw new TarnException(ErrorCode.UNDEFINED_TEMPLATE, "template database \"" + name + "\" does not exist")
+                    .withHint("Specify the name of an open in-memory database, without \"mem:\".");
+        }
+        return template.fork(settings.address(), options);
+    }
+
+    /** Takes no lock, so two databases that name each other as templates cannot deadlock. */
+    private static @Nullable Database findOpen(String key) {
+        SharedDatabase shared = DATABASES.get(key);
+        SqlEngine engine = shared == null ? null : shared.engine;
+        return engine == null ? null : engine.database();
+    }
+
+    @Override
+    public @Nullable Metrics findMetrics(String databaseName) {
+        Database database = findOpen(databaseName);
+        return database == null ? null : database.metrics();
     }
 
     private static boolean isPrivate(ConnectionSettings settings) {
@@ -113,7 +142,9 @@ public final class DatabaseRegistry implements SessionFactory {
         for (ConnectionProperty property : ConnectionProperty.values()) {
             if (property.isDatabaseWide()
                     && requested.isSet(property)
-                    && !requested.value(property).equalsIgnoreCase(current.value(property))) {
+                    && !(property == ConnectionProperty.TEMPLATE
+                            ? requested.value(property).equals(current.value(property))
+                            : requested.value(property).equalsIgnoreCase(current.value(property)))) {
                 throw conflict(requested, "with " + property.key() + "=" + current.value(property))
                         .withDetail(
                                 "This connection requests " + property.key() + "=" + requested.value(property) + ".");
@@ -136,8 +167,8 @@ public final class DatabaseRegistry implements SessionFactory {
         /** Held while the database opens or closes, so that concurrent connects wait for the outcome. */
         private final ReentrantLock lock = new ReentrantLock();
 
-        @GuardedBy("lock")
-        private @Nullable SqlEngine engine;
+        /** Written under the lock. */
+        private volatile @Nullable SqlEngine engine;
 
         @GuardedBy("lock")
         private @Nullable ConnectionSettings openedWith;
@@ -172,7 +203,10 @@ public final class DatabaseRegistry implements SessionFactory {
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     openedWith = settings;
-                    keepOpen = parsed.keepOpen() || (settings.isInMemory() && !isPrivate(settings));
+                    keepOpen = parsed.keepOpen()
+                            || (settings.isInMemory()
+                                    && !isPrivate(settings)
+                                    && !settings.isSet(ConnectionProperty.KEEP_OPEN));
                     warnings = engine.database().recoveryWarnings();
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);

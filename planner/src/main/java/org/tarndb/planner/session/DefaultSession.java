@@ -136,6 +136,18 @@ public final class DefaultSession implements Session {
             return executeScript(script, parameters, timeoutNanos, cancellation);
         }
         DefaultPreparedSql prepared = requireOwned(statement);
+        long thresholdNanos = settings.slowStatementNanos();
+        return thresholdNanos < 0
+                ? executeSingle(prepared, parameters, timeoutNanos, cancellation)
+                : SlowStatementLog.measure(
+                        engine.database(),
+                        prepared.sql(),
+                        thresholdNanos,
+                        () -> executeSingle(prepared, parameters, timeoutNanos, cancellation));
+    }
+
+    private Result executeSingle(
+            DefaultPreparedSql prepared, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         try {
 
             prepared.followSearchPath(cancellation);
@@ -220,6 +232,7 @@ public final class DefaultSession implements Session {
             running = null;
             if (transaction.commitsEachStatement()) {
                 settings.endTransaction(result != null);
+                transaction.locks().releaseTransactionLocksAfter(0);
             }
             if (result == null || result.rows() == null) {
                 context.close();
@@ -401,6 +414,10 @@ public final class DefaultSession implements Session {
         copyOutput = output;
     }
 
+    void warn(String message) {
+        warnings.accept(message);
+    }
+
     IndexBuildListener buildListener() {
         return buildListener;
     }
@@ -516,6 +533,11 @@ public final class DefaultSession implements Session {
     // Settings and metadata
 
     @Override
+    public String databaseName() {
+        return engine.database().name();
+    }
+
+    @Override
     public ZoneId zone() {
         return settings.info().zone();
     }
@@ -615,6 +637,7 @@ public final class DefaultSession implements Session {
                 stop();
                 engine.removeSession(this);
                 transaction.rollback();
+                transaction.locks().releaseSessionLocks();
                 String temporarySchema = searchPath().temporarySchema();
                 if (temporarySchema != null) {
                     engine.database().dropTemporarySchema(temporarySchema);

@@ -10,6 +10,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.txn.SessionLocks;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements SessionServices {
@@ -56,6 +57,21 @@ final class FunctionServices implements SessionServices {
         }
         session.settings().setInTransaction(name, value, local);
         return setting(name);
+    }
+
+    @Override
+    public SessionLocks locks() {
+        return session.transaction().locks();
+    }
+
+    @Override
+    public long lockTimeoutNanos() {
+        return session.transaction().lockTimeoutNanos();
+    }
+
+    @Override
+    public void warn(String message) {
+        session.warn(message);
     }
 
     @Override

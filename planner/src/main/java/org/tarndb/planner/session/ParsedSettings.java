@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +41,13 @@ record ParsedSettings(
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})\\s*%");
 
     static ParsedSettings of(ConnectionSettings settings) {
+        if (settings.isSet(ConnectionProperty.TEMPLATE) && !settings.isInMemory()) {
+            throw new TarnException(ErrorCode.INVALID_PROPERTY, "only an in-memory database can have a template")
+                    .withHint("Use BACKUP to copy a database to a directory.");
+        }
+        if (!List.of("-1", "0").contains(settings.value(ConnectionProperty.LOG_MIN_DURATION_STATEMENT))) {
+            parseDuration(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT);
+        }
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withSync(parseSync(
                         settings, ConnectionProperty.SYNC, parseDuration(settings, ConnectionProperty.SYNC_INTERVAL)))

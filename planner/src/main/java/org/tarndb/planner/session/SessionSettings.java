@@ -54,6 +54,7 @@ final class SessionSettings {
 
     private SessionInfo info;
     private long timeoutNanos;
+    private long slowStatementNanos = -1;
 
     SessionSettings(DefaultSession session, SessionInfo info) {
         this.session = session;
@@ -66,6 +67,12 @@ final class SessionSettings {
                 "0",
                 () -> printDuration(timeoutNanos),
                 text -> timeoutNanos = parseDuration("statement_timeout", text));
+        define(
+                "log_min_duration_statement",
+                "-1",
+                () -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos),
+                text -> slowStatementNanos =
+                        text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text));
         defineTransactionParameters(session.transaction());
         defineCompatibilityParameters();
     }
@@ -159,6 +166,11 @@ final class SessionSettings {
     /** Returns the default statement timeout, or 0 for none. */
     long timeoutNanos() {
         return timeoutNanos;
+    }
+
+    /** Returns the duration from which statements are logged, or -1 if none are. */
+    long slowStatementNanos() {
+        return slowStatementNanos;
     }
 
     List<String> names() {

@@ -16,8 +16,12 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
+import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
@@ -34,6 +38,7 @@ import org.tarndb.txn.view.ReadView;
 final class SessionTransaction {
     private final Database database;
     private final RowEvaluator rowEvaluator;
+    private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
     private boolean autoCommit = true;
@@ -66,6 +71,7 @@ final class SessionTransaction {
     SessionTransaction(Database database, RowEvaluator rowEvaluator) {
         this.database = database;
         this.rowEvaluator = rowEvaluator;
+        this.locks = database.newSessionLocks();
     }
 
     boolean autoCommit() {
@@ -99,7 +105,32 @@ final class SessionTransaction {
     }
 
     boolean isOpen() {
-        return inBlock || open != null;
+        return inBlock || open != null || locks.transactionLockCount() > 0;
+    }
+
+    SessionLocks locks() {
+        return locks;
+    }
+
+    /** Acquires the locks of LOCK TABLE without starting the transaction, which would take its read snapshot. */
+    void lockTable(Map<LockKey, LockMode> requested, boolean nowait, Cancellation cancellation) {
+        if (commitsEachStatement()) {
+            throw new TarnException(
+                    ErrorCode.NO_ACTIVE_TRANSACTION, "LOCK TABLE can only be used in transaction blocks");
+        }
+        if (blockFailure != null) {
+            throw abortedError(blockFailure);
+        }
+        LockWait timed = lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
+        LockWait wait = nowait ? LockWait.NOWAIT : timed;
+        int before = locks.transactionLockCount();
+        try {
+            requested.forEach((key, mode) -> locks.lock(SessionLocks.Scope.TRANSACTION, key, mode, wait, cancellation));
+            locks.awaitPreparedCommits(cancellation);
+        } catch (TarnException e) {
+            locks.releaseTransactionLocksAfter(before);
+            throw e;
+        }
     }
 
     long lockTimeoutNanos() {
@@ -244,7 +275,7 @@ final class SessionTransaction {
             throw abortedError(failure);
         }
         Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
-
+locks.attach(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(durability());
         clearNextModes();
@@ -254,6 +285,7 @@ final class SessionTransaction {
     /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
     Transaction beginRetry(Transaction failed) {
         Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
+        locks.attach(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(failed.durability());
         implicit = transaction;
@@ -299,10 +331,11 @@ final class SessionTransaction {
     /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
     void afterError(TarnException error) {
         Transaction transaction = open;
-        if (transaction == null || transaction.isActive()) {
+        // A deadlock on an explicit lock arises outside the transaction, which must still be rolled back.
+        if (error.code() != ErrorCode.DEADLOCK_DETECTED && (transaction == null || transaction.isActive())) {
             return;
         }
-        end();
+        abort();
         if (inBlock) {
             blockFailure = error;
         }
@@ -317,8 +350,12 @@ final class SessionTransaction {
         if (failure != null) {
             throw abortedError(failure);
         }
-        if (transaction != null) {
-            commit(transaction);
+        try {
+            if (transaction != null) {
+                commit(transaction);
+            }
+        } finally {
+            locks.releaseTransactionLocksAfter(0);
         }
     }
 
@@ -341,12 +378,17 @@ final class SessionTransaction {
     }
 
     void rollback() {
+        endBlock();
+        abort();
+    }
+
+    private void abort() {
         Transaction transaction = open;
         end();
-        endBlock();
         if (transaction != null) {
             transaction.rollback();
         }
+        locks.releaseTransactionLocksAfter(0);
     }
 
     private void end() {
@@ -371,7 +413,7 @@ final class SessionTransaction {
     TransactionSavepoint setSavepoint(@Nullable String name) {
         requireBlock();
         TransactionSavepoint savepoint =
-                new TransactionSavepoint(++lastSavepointId, name, current().savepoint());
+                new TransactionSavepoint(++lastSavepointId, name, current().savepoint(), locks.transactionLockCount());
 
         savepoints.add(savepoint);
         return savepoint;
@@ -392,6 +434,7 @@ final class SessionTransaction {
     void rollbackTo(SessionSavepoint savepoint) {
         int index = indexOf(savepoint);
         current().rollbackTo(savepoints.get(index).undoPoint());
+        locks.releaseTransactionLocksAfter(savepoints.get(index).lockCount());
         savepoints.subList(index + 1, savepoints.size()).clear();
     }
 
@@ -414,5 +457,6 @@ final class SessionTransaction {
         return new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint \"" + name + "\" does not exist");
     }
 
-    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint) implements SessionSavepoint {}
+    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount)
+            implements SessionSavepoint {}
 }

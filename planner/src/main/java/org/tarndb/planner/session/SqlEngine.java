@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
@@ -13,6 +14,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.access.ExternalAccess;
@@ -32,6 +34,8 @@ public final class SqlEngine implements AutoCloseable {
     private final TableChecks.Cache checks = new TableChecks.Cache();
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
     private final StatementTimer timer;
+    private final LongAdder planHits = new LongAdder();
+    private final LongAdder planMisses = new LongAdder();
     private final Set<DefaultSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -49,6 +53,15 @@ public final class SqlEngine implements AutoCloseable {
         this.shutdown = shutdown;
         this.planner = new StatementPlanner(database, path);
         this.timer = new StatementTimer(database.env(), database.name());
+        database.metrics().defer(this::registerMetrics);
+    }
+
+    private void registerMetrics() {
+        Metrics metrics = database.metrics();
+        metrics.gauge("sessions", "sessions", "Open sessions", this::sessionCount);
+        metrics.gauge("plan.cache.size", "statements", "Cached statements", cache::size);
+        metrics.counter("plan.cache.hits", "lookups", "Lookups that found a valid plan", planHits::sum);
+        metrics.counter("plan.cache.misses", "lookups", "Lookups that required planning", planMisses::sum);
     }
 
     /**
@@ -112,6 +125,7 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the cached plan if it is valid for this execution, or else plans the statement. */
     PlannedStatement plan(ParsedStatement parsed, ReadView view, StatementContext context) {
         PlannedStatement planned = parsed.planFor(view, context);
+        (planned == null ? planMisses : planHits).increment();
         if (planned != null) {
             return planned;
         }

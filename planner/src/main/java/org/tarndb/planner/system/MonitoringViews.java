@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
@@ -53,7 +54,7 @@ final class MonitoringViews {
     }
 
     List<VirtualTable> all() {
-        return List.of(indexBuilds(), publications(), publicationRuns(), transactions(), locks(), limbo());
+        return List.of(indexBuilds(), publications(), publicationRuns(), transactions(), locks(), metrics(), limbo());
     }
 
     private VirtualTable transactions() {
@@ -80,7 +81,7 @@ final class MonitoringViews {
         Map<LockOwner, String> waits = new HashMap<>();
         for (LockStatus lock : database.lockStatuses()) {
             if (!lock.granted()) {
-                waits.put(lock.owner(), names(lock.waitsFor()));
+                waits.put(lock.owner().group(), names(lock.waitsFor()));
             }
         }
         for (TransactionInfo info : database.transactions()) {
@@ -94,7 +95,9 @@ final class MonitoringViews {
                     info.statement().isEmpty() ? null : info.statement(),
                     info.changedRows(),
                     info.snapshotCsn(),
-                    awaitedCsn != null ? "CSN " + awaitedCsn : waits.get(info.owner())));
+                    awaitedCsn != null
+                            ? "CSN " + awaitedCsn
+                            : waits.get(info.owner().group())));
         }
         for (LimboEntry prepared : database.limbo()) {
             if (prepared.transaction() != null) {
@@ -133,6 +136,24 @@ final class MonitoringViews {
                             lock.owner().name(),
                             lock.owner().describe(),
                             lock.granted() ? null : names(lock.waitsFor())));
+                }
+            }
+            return rows;
+        });
+    }
+
+    private VirtualTable metrics() {
+        List<Column> columns = List.of(text("name"), text("kind"), bigint("value"), text("unit"), text("description"));
+        return new VirtualTable("tarn_metrics", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                for (Metrics.Metric metric : database.metrics().all()) {
+                    rows.add(row(
+                            metric.name(),
+                            metric.kind().name(),
+                            metric.value().getAsLong(),
+                            metric.unit(),
+                            metric.description()));
                 }
             }
             return rows;

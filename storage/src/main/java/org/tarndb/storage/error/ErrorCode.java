@@ -124,6 +124,8 @@ public enum ErrorCode {
     INVALID_URL(1403, "08001", false),
     INVALID_PROPERTY(1404, "08001", false),
     DATABASE_IN_USE(1405, "08001", true),
+    /** The template of a fork is not an open in-memory database. */
+    UNDEFINED_TEMPLATE(1470, "3D000", false),
     DATABASE_CLOSED(1406, "08006", true),
     /** The commit may or may not have succeeded. Check its outcome before retrying. */
     OUTCOME_UNKNOWN(1407, "08007", false),

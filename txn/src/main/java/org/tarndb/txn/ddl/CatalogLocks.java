@@ -36,6 +36,11 @@ public final class CatalogLocks {
         return LockKey.name(DEFINITIONS, "definition of table " + tableId);
     }
 
+    /** Returns the key on which the ROW SHARE and EXCLUSIVE modes of LOCK TABLE conflict. */
+    public static LockKey ofRowShare(long tableId) {
+        return LockKey.name(DEFINITIONS, "rows of table " + tableId);
+    }
+
     public static LockKey ofPublication(String publication) {
         return LockKey.name(PUBLICATIONS, publication);
     }
@@ -57,6 +62,7 @@ public final class CatalogLocks {
                 table == null
                         ? key.toString()
                         : "primary key " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
+            case ADVISORY -> key.toString();
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
             case NAME ->
                 key.objectId() == DEFINITIONS

@@ -37,8 +37,19 @@ final class LockEntry {
     }
 
     /** Returns whether the mode can be granted now. An upgrade bypasses the queue. */
-    boolean canGrant(LockOwner owner, LockMode mode, boolean upgrade) {
-        return isCompatibleWithHolders(owner, mode) && (upgrade || isCompatibleWithQueue(mode, queue().size()));
+    boolean canGrant(LockOwner owner, LockMode mode) {
+        return isCompatibleWithHolders(owner, mode)
+                && (isCompatibleWithQueue(mode, queue().size()) || isUpgrade(owner));
+    }
+
+    /** Returns whether the owner's group already holds the key. */
+    private boolean isUpgrade(LockOwner owner) {
+        for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
+            if (grant.owner().group() == owner.group()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void addHolder(LockOwner owner, LockMode mode) {
@@ -67,16 +78,12 @@ final class LockEntry {
         released.nextHolder = null;
     }
 
-    /**
-     * Queues a request that cannot be granted now.
-     *
-     * @param upgrade whether the owner already holds the key. At most one upgrade waits, because two would deadlock.
-     */
-    void enqueue(LockRequest request, boolean upgrade) {
+    /** Queues a request that cannot be granted now. At most one upgrade waits, because two would deadlock. */
+    void enqueue(LockRequest request) {
         if (queue == null) {
             queue = new ArrayList<>();
         }
-        queue.add(upgrade ? 0 : queue.size(), request);
+        queue.add(isUpgrade(request.owner()) ? 0 : queue.size(), request);
     }
 
     /** Removes a request and returns whether it was queued. */
@@ -118,7 +125,8 @@ final class LockEntry {
      */
     void forEachBlocker(LockRequest request, Consumer<LockOwner> action) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
-            if (grant.owner() != request.owner() && !grant.mode().isCompatibleWith(request.mode())) {
+            if (grant.owner().group() != request.owner().group()
+                    && !grant.mode().isCompatibleWith(request.mode())) {
                 action.accept(grant.owner());
             }
         }
@@ -150,7 +158,7 @@ final class LockEntry {
 
     private boolean isCompatibleWithHolders(LockOwner owner, LockMode mode) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
-            if (grant.owner() != owner && !grant.mode().isCompatibleWith(mode)) {
+            if (grant.owner().group() != owner.group() && !grant.mode().isCompatibleWith(mode)) {
                 return false;
             }
         }

@@ -23,7 +23,9 @@ public final class LockKey {
          * A primary key value as the target of foreign keys. It is separate from the row lock, so that inserting a
          * referencing row does not conflict with updating non-key columns of the referenced row.
          */
-        PRIMARY_KEY
+        PRIMARY_KEY,
+        /** An application-defined key, identified by its text. */
+        ADVISORY
     }
 
     private static final byte[] NO_KEY = {};
@@ -81,6 +83,11 @@ public final class LockKey {
         return new LockKey(Kind.NAME, namespace, name.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Returns the key for an advisory lock. */
+    public static LockKey advisory(String key) {
+        return new LockKey(Kind.ADVISORY, 0, key.getBytes(StandardCharsets.UTF_8));
+    }
+
     public Kind kind() {
         return kind;
     }
@@ -118,6 +125,7 @@ public final class LockKey {
             case ROW -> "row " + HexFormat.of().formatHex(key) + " of table " + objectId;
             case UNIQUE_KEY -> "key " + HexFormat.of().formatHex(key) + " of index " + objectId;
             case PRIMARY_KEY -> "primary key " + HexFormat.of().formatHex(key) + " of table " + objectId;
+            case ADVISORY -> "advisory key " + new String(key, StandardCharsets.UTF_8);
             case NAME -> "name " + new String(key, StandardCharsets.UTF_8);
         };
     }

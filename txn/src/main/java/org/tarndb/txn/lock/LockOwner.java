@@ -13,6 +13,7 @@ public abstract class LockOwner {
     private @Nullable Grant newest;
     private int heldCount;
     private boolean waiting;
+    private LockOwner group = this;
 
     protected LockOwner(long id) {
         this.id = id;
@@ -20,6 +21,19 @@ public abstract class LockOwner {
 
     public final long id() {
         return id;
+    }
+
+    /**
+     * Joins the group of another owner before acquiring any lock. The members of a group never block each other and are one
+     * node in the wait-for graph, so their lock table calls must not be concurrent.
+     */
+    public final void join(LockOwner leader) {
+        group = leader.group;
+    }
+
+    /** Returns the leader of this owner's group, which by default is the owner itself. */
+    public final LockOwner group() {
+        return group;
     }
 
     /** Returns a short name. Must be thread-safe and must not block. */

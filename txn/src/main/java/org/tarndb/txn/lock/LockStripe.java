@@ -29,7 +29,7 @@ final class LockStripe {
         }
         Grant held = entry.holder(owner);
         if (held == null) {
-            if (!entry.canGrant(owner, mode, false)) {
+            if (!entry.canGrant(owner, mode)) {
                 return false;
             }
             entry.addHolder(owner, mode);
@@ -38,7 +38,7 @@ final class LockStripe {
         }
         LockMode combined = held.mode().combine(mode);
         if (combined != held.mode()) {
-            if (!entry.canGrant(owner, combined, true)) {
+            if (!entry.canGrant(owner, combined)) {
                 return false;
             }
             held.upgrade(combined);
@@ -58,7 +58,7 @@ final class LockStripe {
         Grant held = entry.holder(owner);
         LockMode combined = held == null ? mode : held.mode().combine(mode);
         LockRequest request = new LockRequest(owner, entry, combined);
-        entry.enqueue(request, held != null);
+        entry.enqueue(request);
         return request;
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.txn.lock;
 import com.google.errorprone.annotations.ThreadSafe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.metrics.Metrics;
 
 /**
  * The lock manager of a database. Thread-safe, provided that calls for one {@link LockOwner} are not concurrent.
@@ -27,6 +29,9 @@ public final class LockTable {
     private final LockErrors errors;
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
+    private final LongAdder waitCount = new LongAdder();
+    private final LongAdder waitNanos = new LongAdder();
+    private final LongAdder deadlockCount = new LongAdder();
 
     /**
      * Creates an empty lock table.
@@ -56,6 +61,25 @@ public final class LockTable {
                 && (timeoutNanos == 0 || !waits.spin(() -> stripe.tryAcquire(owner, key, mode)))) {
             waitFor(stripe, owner, key, mode, timeoutNanos, cancellation);
         }
+    }
+
+    /** Acquires a lock under a wait policy. Returns false only if it is unavailable and the policy is SKIP LOCKED. */
+    public boolean acquire(
+            LockOwner owner,
+            LockKey key,
+            LockMode mode,
+            LockWait wait,
+            long defaultTimeoutNanos,
+            Cancellation cancellation) {
+        switch (wait.rule()) {
+            case DEFAULT -> acquire(owner, key, mode, defaultTimeoutNanos, cancellation);
+            case AT_MOST -> acquire(owner, key, mode, wait.nanos(), cancellation);
+            case NOWAIT -> acquireNow(owner, key, mode);
+            case SKIP_LOCKED -> {
+                return tryAcquire(owner, key, mode);
+            }
+        }
+        return true;
     }
 
     /** Acquires or upgrades a lock if that is possible without waiting, and returns whether it succeeded. */
@@ -104,6 +128,14 @@ public final class LockTable {
         return Stream.of(stripes).mapToLong(LockStripe::heldCount).sum();
     }
 
+    public void registerMetrics(Metrics metrics) {
+        metrics.gauge("locks.held", "locks", "Granted locks", this::heldCount);
+        metrics.gauge("locks.waiting", "requests", "Lock requests that are waiting", this::waitingCount);
+        metrics.counter("locks.waits", "waits", "Completed lock waits", waitCount::sum);
+        metrics.counter("locks.wait.time", Metrics.NANOSECONDS, "Duration of the completed lock waits", waitNanos::sum);
+        metrics.counter("locks.deadlocks", "deadlocks", "Detected deadlocks", deadlockCount::sum);
+    }
+
     /** Returns the number of waiting owners. */
     public int waitingCount() {
         return graph.waitingCount();
@@ -137,6 +169,7 @@ public final class LockTable {
         if (wait == null) {
             return;
         }
+        long startNanos = clock.nanoTime();
         InterruptedException interrupt = null;
         List<LockOwner> blockers = List.of();
         try (Cancellation.Registration registration =
@@ -147,6 +180,8 @@ public final class LockTable {
             interrupt = e;
         } finally {
             blockers = graph.end(wait);
+            waitCount.increment();
+            waitNanos.add(clock.nanoTime() - startNanos);
         }
         if (blockers.isEmpty()) {
             return;
@@ -162,6 +197,7 @@ public final class LockTable {
         try {
             return graph.begin(stripe, owner, key, mode);
         } catch (WaitGraph.DeadlockException e) {
+            deadlockCount.increment();
             throw errors.deadlock(e.cycle());
         }
     }

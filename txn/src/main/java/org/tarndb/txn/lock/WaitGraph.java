@@ -43,7 +43,7 @@ final class WaitGraph {
         boolean registered = false;
         try {
             Wait wait = new Wait(stripe, request);
-            waits.put(owner, wait);
+            waits.put(owner.group(), wait);
             owner.setWaiting(true);
             List<LockRequest> cycle = findCycle(wait);
             if (!cycle.isEmpty()) {
@@ -63,7 +63,7 @@ final class WaitGraph {
     private void removeWait(LockStripe stripe, LockRequest request) {
         stripe.drop(request);
         request.owner().setWaiting(false);
-        waits.remove(request.owner());
+        waits.remove(request.owner().group());
     }
 
     /** Ends a wait and returns the remaining blockers, or an empty list if the lock was granted. */
@@ -86,10 +86,10 @@ final class WaitGraph {
         Queue<Wait> frontier = new ArrayDeque<>(List.of(start));
         for (Wait wait; (wait = frontier.poll()) != null; ) {
             for (LockOwner blocker : wait.stripe().blockersOf(wait.request())) {
-                if (blocker == start.request().owner()) {
+                if (blocker.group() == start.request().owner().group()) {
                     return pathTo(wait, reachedFrom);
                 }
-                Wait next = waits.get(blocker);
+                Wait next = waits.get(blocker.group());
                 if (next != null && reachedFrom.putIfAbsent(next, wait) == null) {
                     frontier.add(next);
                 }

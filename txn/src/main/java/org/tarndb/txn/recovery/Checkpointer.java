@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.checkpoint.Checkpoint;
@@ -20,6 +21,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -43,6 +45,8 @@ public final class Checkpointer implements AutoCloseable {
     private final Journal journal;
     private final CheckpointTrigger trigger;
     private final Threads.Handle thread;
+    private final LongAdder completed = new LongAdder();
+    private final LongAdder failed = new LongAdder();
 
     /**
      * The trees in the newest checkpoint, whose files can be reused. Weakly referenced so that old versions can be
@@ -85,6 +89,11 @@ public final class Checkpointer implements AutoCloseable {
     /** Returns the error of the most recent checkpoint, or null if it succeeded. */
     public @Nullable TarnException lastError() {
         return lastError;
+    }
+
+    public void registerMetrics(Metrics metrics) {
+        metrics.counter("checkpoints.completed", "checkpoints", "Completed checkpoints", completed::sum);
+        metrics.counter("checkpoints.failed", "checkpoints", "Failed checkpoints", failed::sum);
     }
 
     private boolean isDue() {
@@ -177,6 +186,7 @@ public final class Checkpointer implements AutoCloseable {
             trigger.onFailure(journal.sizeBytes());
         } finally {
             lastError = error;
+            (error == null ? completed : failed).increment();
             if (error != null && batch.isEmpty()) {
                 LOGGER.log(System.Logger.Level.DEBUG, "Background checkpoint failed; keeping the journal", error);
             }

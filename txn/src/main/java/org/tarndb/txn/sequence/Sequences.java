@@ -102,7 +102,7 @@ public final class Sequences {
         }
     }
 
-    /** Moves a sequence and waits until the position is confirmed. Throws NUMERIC_OUT_OF_RANGE. */
+    /** Moves a sequence and waits until the position is confirmed. A failure leaves the sequence unchanged. */
     public void set(SequenceDef sequence, SequencePosition position, Cancellation cancellation) {
         SequenceOptions options = sequence.options();
         if (position.value() < options.min() || position.value() > options.max()) {
@@ -111,20 +111,52 @@ public final class Sequences {
                     "setval: value " + position.value() + " is out of bounds for " + sequence.describe() + " ("
                             + options.min() + ".." + options.max() + ")");
         }
-        await(counter(sequence).moveTo(position), cancellation);
+        Counter counter = counter(sequence);
+        PendingCommit move = beginMove(counter, position, cancellation);
+        try {
+            await(move, cancellation);
+        } catch (TarnException e) {
+            if (counter.abandon(move)) {
+                throw e;
+            }
+        }
+    }
+
+    private PendingCommit beginMove(Counter counter, SequencePosition position, Cancellation cancellation) {
+        while (true) {
+            PendingCommit earlier;
+            synchronized (counter) {
+                counter.settle();
+                earlier = counter.target == null ? null : counter.reservation;
+                if (earlier == null) {
+                    return counter.moveTo(position);
+                }
+            }
+            await(earlier, cancellation);
+        }
     }
 
     /** Returns the current position of a sequence. */
     public SequencePosition position(SequenceDef sequence) {
+
         if (!pipeline.isLeader()) {
             return pipeline.confirmed()
                     .sequencePositions()
                     .getOrDefault(sequence.counterId(), initialPosition(sequence));
         }
-        Counter counter = counter(sequence);
-        synchronized (counter) {
-            return counter.position;
-        }
+        
+        return counter(sequence).settle();
+    }
+
+    /** Returns a version with the exact positions of its sequences instead of the ends of their blocks. */
+    public DatabaseVersion withCurrentPositions(DatabaseVersion version) {
+        Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
+        positions.replaceAll((id, stored) -> {
+            Counter counter = counters.get(id);
+            return counter == null ? stored : counter.settle();
+        });
+        return version.withSequencePositions(positions);
+
     }
 
     /** Commits the exact positions, so that a clean shutdown skips no values. */
@@ -174,8 +206,10 @@ public final class Sequences {
         private long remaining;
         /** The options that the block was computed with. */
         private @Nullable SequenceOptions blockOptions;
-        /** The commit of the block, until its outcome has been seen. */
+        /** The commit of the block or of a move, until its outcome has been seen. */
         private @Nullable PendingCommit reservation;
+        /** The position that takes effect if the reservation is confirmed, or null unless it is a move. */
+        private @Nullable SequencePosition target;
 
         Counter(long id, SequencePosition position, @Nullable TransactionId creator) {
             this.id = id;
@@ -186,10 +220,7 @@ public final class Sequences {
         /** Returns null if the next value is in a confirmed block, and otherwise the commit to wait for. */
         @Nullable
         PendingCommit reserve(SequenceDef sequence) {
-            if (reservation != null && reservation.isDecided()) {
-                remaining = reservation.isConfirmed() ? remaining : 0;
-                reservation = null;
-            }
+            settle();
             SequenceOptions options = sequence.options();
             if (reservation == null && (remaining == 0 || !options.equals(blockOptions))) {
                 long first = nextValue(sequence);
@@ -200,6 +231,30 @@ public final class Sequences {
                 blockSize = Math.min(2 * blockSize, MAX_BLOCK_SIZE);
             }
             return reservation;
+        }
+
+        /** Applies the outcome of the reservation, if it is known, and returns the position. */
+        synchronized SequencePosition settle() {
+            if (reservation != null && reservation.isDecided()) {
+                if (!reservation.isConfirmed()) {
+                    remaining = 0;
+                } else if (target != null) {
+                    position = target;
+                }
+                reservation = null;
+                target = null;
+            }
+            return position;
+        }
+
+        /** Overrides a move that may still be confirmed. Returns false if it has already taken effect. */
+        synchronized boolean abandon(PendingCommit move) {
+            settle();
+            if (reservation != move) {
+                return !move.isConfirmed();
+            }
+            moveTo(position);
+            return true;
         }
 
         long advance(SequenceDef sequence) {
@@ -226,11 +281,11 @@ public final class Sequences {
                             + " (" + (ascending ? options.max() : options.min()) + ")");
         }
 
-        synchronized PendingCommit moveTo(SequencePosition target) {
-            PendingCommit commit = commit(target);
-            position = target;
+        synchronized PendingCommit moveTo(SequencePosition next) {
+            PendingCommit commit = commit(next);
+            target = next;
             remaining = 0;
-            reservation = null;
+            reservation = commit;
             blockSize = MIN_BLOCK_SIZE;
             return commit;
         }

@@ -114,21 +114,10 @@ public final class RunningStatement {
         if (locks.tryAcquire(transaction.owner(), key, mode)) {
             return true;
         }
-        switch (wait.rule()) {
-            case DEFAULT -> waitFor(key, mode, transaction.lockTimeoutNanos());
-            case AT_MOST -> waitFor(key, mode, wait.nanos());
-            case NOWAIT -> locks.acquireNow(transaction.owner(), key, mode);
-            case SKIP_LOCKED -> {
-                return false;
-            }
-        }
-        return true;
-    }
 
-    private void waitFor(LockKey key, LockMode mode, long timeoutNanos) {
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(cancellation)) {
-            transaction.context().locks.acquire(transaction.owner(), key, mode, timeoutNanos, combined);
+            return locks.acquire(transaction.owner(), key, mode, wait, transaction.lockTimeoutNanos(), combined);
         }
     }
 

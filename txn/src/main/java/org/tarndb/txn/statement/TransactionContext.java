@@ -3,6 +3,7 @@ package org.tarndb.txn.statement;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -31,6 +32,11 @@ public final class TransactionContext {
     public final Sequences sequences;
     private final VersionHistory history;
     private final @Nullable Checkpointer checkpointer;
+
+    /** The number of writing transactions that have committed. */
+    public final LongAdder commits = new LongAdder();
+    /** The number of writing transactions that have rolled back or failed to commit. */
+    public final LongAdder aborts = new LongAdder();
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId = new AtomicLong();

@@ -65,6 +65,8 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitInsert(Insert node);
 
+    R visitLockTables(LockTables node);
+
     R visitMerge(Merge node);
 
     R visitWithStatement(WithStatement node);

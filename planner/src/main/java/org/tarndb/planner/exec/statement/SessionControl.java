@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.statement;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
@@ -11,6 +12,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -60,6 +63,12 @@ public interface SessionControl {
 
     /** Starts an explicit transaction. Throws ACTIVE_TRANSACTION if one is already open. */
     void begin(TransactionModes modes);
+
+    /**
+     * Acquires all or none of the locks, in order, until the transaction ends. Later statements see the changes of all earlier
+     * holders. Throws NO_ACTIVE_TRANSACTION in auto-commit mode.
+     */
+    void lock(Map<LockKey, LockMode> locks, boolean nowait);
 
     void commit();
 

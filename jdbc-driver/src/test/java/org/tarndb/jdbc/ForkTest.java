@@ -1,0 +1,107 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.tarndb.jdbc.Sql.assertState;
+import static org.tarndb.jdbc.Sql.column;
+import static org.tarndb.jdbc.Sql.run;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the {@code template} connection property. */
+@Timeout(60)
+class ForkTest {
+    private final String name = UUID.randomUUID().toString();
+    private final Connection template = connect(name);
+
+    ForkTest() throws SQLException {
+        run(template, """
+                CREATE TABLE t (id serial PRIMARY KEY, code text UNIQUE);
+                CREATE TABLE keyless (v int);
+                CREATE VIEW codes AS SELECT code FROM t ORDER BY code;
+                INSERT INTO t (code) VALUES ('a'), ('b');
+                INSERT INTO keyless VALUES (1)""");
+    }
+
+    private static Connection connect(String address) throws SQLException {
+        return DriverManager.getConnection("jdbc:tarn:mem:" + address + ";keep_open=false");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        template.close();
+    }
+
+    @Test
+    void copiesAreIndependent() throws SQLException {
+        try (Connection fork = connect(";template=" + name)) {
+            assertEquals(List.of(3), column(template, "INSERT INTO t (code) VALUES ('x') RETURNING id"));
+            assertEquals(List.of(3), column(fork, "INSERT INTO t (code) VALUES ('y') RETURNING id"));
+            assertState("23505", () -> run(fork, "INSERT INTO t (code) VALUES ('a')"));
+            assertEquals(List.of("a", "b", "x"), column(template, "TABLE codes"));
+            run(template, "DROP TABLE keyless");
+            template.close();
+            run(fork, "INSERT INTO keyless VALUES (2)");
+            assertEquals(List.of("a", "b", "y"), column(fork, "TABLE codes"));
+            assertEquals(List.of(1, 2), column(fork, "TABLE keyless"));
+        }
+    }
+
+    @Test
+    void omitsUncommittedChangesLocksAndTemporaryTables() throws SQLException {
+        run(template, "CREATE TEMP TABLE scratch (id serial); INSERT INTO scratch DEFAULT VALUES");
+        run(template, "BEGIN; DELETE FROM t");
+        try (Connection fork = connect(";template=" + name)) {
+            assertEquals(2, run(fork, "DELETE FROM t"));
+            assertState("42P01", () -> column(fork, "TABLE scratch"));
+        }
+    }
+
+    @Test
+    void laterConnectionsShareTheFork() throws SQLException {
+        String address = name + "-fork;template=" + name;
+        try (Connection fork = connect(address)) {
+            run(fork, "DELETE FROM t WHERE id = 1");
+            template.close();
+            try (Connection pooled = connect(address);
+                    Connection nested = connect(";template=" + name + "-fork")) {
+                assertEquals(List.of("b"), column(pooled, "TABLE codes"));
+                assertEquals(List.of("b"), column(nested, "TABLE codes"));
+            }
+            assertState("08001", () -> connect(name + "-fork;template=other"));
+        }
+    }
+
+    @Test
+    void finishesBuildThatIsRunningInTemplate() throws SQLException {
+        run(template, "INSERT INTO keyless SELECT generate_series(2, 5000)");
+        run(template, "CREATE UNIQUE INDEX i ON keyless (v) WITH (max_rows_per_second = 1) ONLINE NOWAIT");
+        try (Connection fork = connect(";template=" + name)) {
+            run(fork, "ALTER INDEX i SET (max_rows_per_second = 100000000)");
+            Sql.await(() -> column(fork, "SELECT phase FROM information_schema.tarn_index_builds")
+                    .contains("DONE"));
+            assertState("23505", () -> run(fork, "INSERT INTO keyless VALUES (4000)"));
+        }
+    }
+
+    @Test
+    void rejectsBadTemplateWithoutCreatingDatabase(@TempDir Path directory) {
+        assertState("3D000", () -> connect(name + "-new;template=missing"));
+        assertState("3D000", () -> connect(name + "-new;template=" + name + "-new"));
+        assertState("3D000", () -> connect(name + "-new;template="));
+        assertState("08001", () -> connect(name + "-new;create=false"));
+        Path path = directory.resolve("db");
+        assertState("08001", () -> DriverManager.getConnection("jdbc:tarn:" + path + ";template=" + name));
+        assertFalse(Files.exists(path));
+    }
+}

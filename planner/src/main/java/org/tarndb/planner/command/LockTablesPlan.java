@@ -1,0 +1,98 @@
+package org.tarndb.planner.command;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.LockTables;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+
+/** The plan for LOCK TABLE. It composes PostgreSQL's eight modes from the three modes of the lock table. */
+record LockTablesPlan(LockTables node) implements CommandPlan {
+    @Override
+    public String command() {
+        return "LOCK TABLE";
+    }
+
+    @Override
+    public @Nullable Rows run(SessionControl session) {
+        for (QualifiedName name : node.tables()) {
+            // The name can refer to another object after a wait.
+            SchemaObject relation;
+            do {
+                relation = resolve(session, name);
+                lock(session, relation);
+            } while (resolve(session, name).id() != relation.id());
+        }
+        return null;
+    }
+
+    /** Uses the newest catalog, so that the transaction takes its read snapshot only after it has the locks. */
+    private static Catalog catalog(SessionControl session) {
+        return session.context().session().services().catalog().catalog();
+    }
+
+    private static SchemaObject resolve(SessionControl session, QualifiedName name) {
+        SchemaObject relation = new NameResolver(catalog(session), session.searchPath()).requireRelation(name);
+        if (relation instanceof SequenceDef) {
+            throw StatementErrors.errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "cannot lock " + relation.describe());
+        }
+        return relation;
+    }
+
+    private void lock(SessionControl session, SchemaObject relation) {
+        session.lock(locksOf(relation), node.nowait());
+        if (relation instanceof ViewDef view) {
+            view.dependencies().stream().map(ObjectAddress::id).distinct().forEach(id -> {
+                SchemaObject used = catalog(session).object(id);
+                if (used instanceof TableDef || used instanceof ViewDef) {
+                    lock(session, used);
+                }
+            });
+        }
+    }
+
+    private Map<LockKey, LockMode> locksOf(SchemaObject relation) {
+        Map<LockKey, LockMode> locks = new LinkedHashMap<>();
+        LockKey table = LockKey.table(relation.id());
+        LockKey name = CatalogLocks.ofName(relation.name());
+        LockKey rows = CatalogLocks.ofRowShare(relation.id());
+        switch (node.mode()) {
+            case ACCESS_SHARE -> locks.put(name, LockMode.SHARED);
+            case ROW_SHARE -> {
+                locks.put(name, LockMode.SHARED);
+                locks.put(rows, LockMode.SHARED);
+            }
+            case ROW_EXCLUSIVE -> locks.put(table, LockMode.INTENTION_EXCLUSIVE);
+            case SHARE_UPDATE_EXCLUSIVE -> {
+                locks.put(CatalogLocks.ofDefinition(relation.id()), LockMode.EXCLUSIVE);
+                locks.put(table, LockMode.INTENTION_EXCLUSIVE);
+            }
+            case SHARE -> locks.put(table, LockMode.SHARED);
+            case SHARE_ROW_EXCLUSIVE -> locks.put(table, LockMode.EXCLUSIVE);
+            case EXCLUSIVE -> {
+                locks.put(rows, LockMode.EXCLUSIVE);
+                locks.put(table, LockMode.EXCLUSIVE);
+            }
+            case ACCESS_EXCLUSIVE -> {
+                locks.put(name, LockMode.EXCLUSIVE);
+                locks.put(table, LockMode.EXCLUSIVE);
+            }
+        }
+        return locks;
+    }
+}

@@ -1,0 +1,59 @@
+package org.tarndb.txn;
+
+import java.util.stream.Stream;
+import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.txn.indexbuild.BuildStatus;
+
+/** The definitions of the transaction layer's metrics. */
+final class DatabaseMetrics {
+    private DatabaseMetrics() {}
+
+    static void register(DatabaseRuntime runtime, Metrics metrics) {
+        metrics.counter("transactions.commits", "transactions", "Committed writers", runtime.context.commits::sum);
+        metrics.counter("transactions.aborts", "transactions", "Rolled-back writers", runtime.context.aborts::sum);
+        metrics.gauge(
+                "transactions.active", "transactions", "Open transactions", runtime.pipeline::activeTransactionCount);
+        metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);
+        metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
+        metrics.gauge("memory.history", Metrics.BYTES, "Versions kept for time travel", runtime.memory::historyBytes);
+        metrics.gauge("memory.limit", Metrics.BYTES, "The memory_limit property", runtime.memory::limitBytes);
+        metrics.gauge(
+                "index.builds.active",
+                "builds",
+                "Running online builds",
+                () -> runningBuilds(runtime).count());
+        metrics.gauge(
+                "index.builds.remaining",
+                "rows",
+                "Rows that online builds have yet to scan",
+                () -> runningBuilds(runtime)
+                        .mapToLong(build -> Math.max(0, build.rowsTotal() - build.rowsDone()))
+                        .sum());
+        runtime.context.locks.registerMetrics(metrics);
+        if (runtime.journal != null) {
+            registerJournal(runtime.journal, metrics);
+        }
+        if (runtime.checkpointer != null) {
+            runtime.checkpointer.registerMetrics(metrics);
+        }
+    }
+
+    private static void registerJournal(Journal journal, Metrics metrics) {
+        metrics.counter(
+                "journal.syncs",
+                "syncs",
+                "Journal syncs",
+                () -> journal.statistics().forces());
+        metrics.counter(
+                "journal.written",
+                Metrics.BYTES,
+                "Journal records written",
+                () -> journal.statistics().bytes());
+        metrics.gauge("journal.size", Metrics.BYTES, "Size of the journal files", journal::sizeBytes);
+    }
+
+    private static Stream<BuildStatus> runningBuilds(DatabaseRuntime runtime) {
+        return runtime.builds.statuses().stream().filter(build -> !build.isEnded());
+    }
+}

@@ -1,0 +1,148 @@
+package org.tarndb.txn;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockOwner;
+import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.statement.TransactionContext;
+
+/**
+ * The locks that a session requests explicitly: advisory locks and LOCK TABLE. They never conflict with the locks of
+ * the session's own transactions, and take part in deadlock detection together with them. Not thread-safe.
+ *
+ * <p>A transaction releases its row locks when it prepares. Explicit locks are kept until the commit is confirmed, so
+ * that the next holder's queries see its changes.
+ */
+public final class SessionLocks {
+    private static final int MAX_LOCKS_PER_SCOPE = 16_384;
+
+    /** The lifetime of a lock. */
+    public enum Scope {
+        /** Until the session ends, or has unlocked the key as often as it has locked it. */
+        SESSION,
+        /** Until the transaction ends or rolls back to an earlier savepoint. */
+        TRANSACTION
+    }
+
+    private record Request(LockKey key, LockMode mode) {}
+
+    /** The owner of one key in one mode, so that each lock can be released separately. */
+    private static final class Holder extends LockOwner {
+        private long count;
+
+        Holder(long sessionId) {
+            super(sessionId);
+        }
+
+        @Override
+        public String name() {
+            return "session " + id();
+        }
+
+        @Override
+        public String describe() {
+            return name();
+        }
+    }
+
+    private final TransactionContext context;
+    private final Holder leader;
+    private final Map<Request, Holder> sessionLocks = new HashMap<>();
+    /** In the order of acquisition. */
+    private final Map<Request, Holder> transactionLocks = new LinkedHashMap<>();
+
+    SessionLocks(TransactionContext context, long sessionId) {
+        this.context = context;
+        this.leader = new Holder(sessionId);
+    }
+
+    /** Declares that a new transaction belongs to this session. */
+    public void attach(Transaction transaction) {
+        transaction.state().owner().join(leader);
+    }
+
+    /**
+     * Acquires a lock. Returns false only if it is unavailable and the policy is SKIP LOCKED.
+     *
+     * @throws TarnException OUT_OF_MEMORY if the session holds too many locks, or an error of {@link LockTable#acquire}
+     */
+    public boolean lock(Scope scope, LockKey key, LockMode mode, LockWait wait, Cancellation cancellation) {
+        Map<Request, Holder> held = scope == Scope.SESSION ? sessionLocks : transactionLocks;
+        Request request = new Request(key, mode);
+        if (held.size() == MAX_LOCKS_PER_SCOPE && !held.containsKey(request)) {
+            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "too many advisory and table locks")
+                    .withDetail("The limit is " + MAX_LOCKS_PER_SCOPE + ".");
+        }
+        Holder holder = held.computeIfAbsent(request, absent -> newHolder());
+        try {
+            boolean granted = context.locks.acquire(holder, key, mode, wait, context.lockTimeoutNanos, cancellation);
+            holder.count += granted ? 1 : 0;
+            return granted;
+        } finally {
+            if (holder.heldCount() == 0) {
+                held.remove(request);
+            }
+        }
+    }
+
+    private Holder newHolder() {
+        Holder holder = new Holder(leader.id());
+        holder.join(leader);
+        return holder;
+    }
+
+    /** Waits for the outcome of all prepared commits, which no longer hold their locks but are not visible yet. */
+    public void awaitPreparedCommits(Cancellation cancellation) {
+        long csn = context.pipeline.tip().csn();
+        for (PendingCommit last; (last = context.pipeline.lastPendingUpTo(csn)) != null; ) {
+            last.awaitDecided(context.env.waits(), Waits.NO_DEADLINE, cancellation);
+        }
+    }
+
+    /** Undoes one acquisition of a session-level lock, and returns whether the lock was held. */
+    public boolean unlock(LockKey key, LockMode mode) {
+        Request request = new Request(key, mode);
+        Holder holder = sessionLocks.get(request);
+        if (holder != null && --holder.count == 0) {
+            sessionLocks.remove(request);
+            context.locks.releaseAll(holder);
+        }
+        return holder != null;
+    }
+
+    public void releaseSessionLocks() {
+        releaseAfter(sessionLocks, 0);
+    }
+
+    public int transactionLockCount() {
+        return transactionLocks.size();
+    }
+
+    /** Releases the transaction-level locks other than the first {@code count}. */
+    public void releaseTransactionLocksAfter(int count) {
+        releaseAfter(transactionLocks, count);
+    }
+
+    private void releaseAfter(Map<Request, Holder> held, int count) {
+        if (held.size() <= count) {
+            return;
+        }
+        Iterator<Holder> holders = held.values().iterator();
+        for (int i = 0; holders.hasNext(); i++) {
+            Holder holder = holders.next();
+            if (i >= count) {
+                context.locks.releaseAll(holder);
+                holders.remove();
+            }
+        }
+    }
+}
