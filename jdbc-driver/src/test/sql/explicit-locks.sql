@@ -13,6 +13,14 @@ SELECT pg_advisory_unlock_shared(1);
 CREATE TABLE t (id integer PRIMARY KEY);
 INSERT INTO t SELECT generate_series(1, 5);
 --> COUNT 5
+SELECT id FROM t WHERE pg_try_advisory_lock(id) LIMIT 1;
+--> 1
+SELECT id, pg_advisory_unlock(id) FROM t ORDER BY id;
+--> 1|true
+--> 2|false
+--> 3|false
+--> 4|false
+--> 5|false
 LOCK t;
 --> ERROR 25P01
 BEGIN;

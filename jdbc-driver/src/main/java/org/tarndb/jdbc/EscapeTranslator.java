@@ -50,7 +50,7 @@ final class EscapeTranslator {
     /**
      * Returns the SQL with all escapes translated.
      *
-     * @throws TarnException if an escape is unknown, unterminated or a procedure call
+     * @throws TarnException if an escape is unknown or unterminated
      */
     static String translate(String sql) {
         return sql.indexOf('{') < 0 ? sql : new EscapeTranslator(sql).run();
@@ -110,13 +110,15 @@ final class EscapeTranslator {
                 copyUntil('}');
                 rewriteFunction(out, outStart);
             }
-            case "call", "?=call", "?" ->
-                throw error(ErrorCode.FEATURE_NOT_SUPPORTED, "stored procedures are not supported", start);
+            case "call" -> translateCallEscape();
+case "?=call", "?=", "?" -> throw error(ErrorCode.SYNTAX_ERROR, "a result parameter requires prepareCall", start);
             default -> throw error(ErrorCode.SYNTAX_ERROR, "unrecognized JDBC escape \"" + word + "\"", start);
         }
     }
 
-    private void translateLiteral(String keyword) {
+    private void translateCallEscape() { int start = out.append("SELECT * FROM").length(); copyUntil('}'); out.append(out.indexOf("(", start) < 0 ? "() AS result" : " AS result"); }
+
+private void translateLiteral(String keyword) {
         out.append(keyword).append(' ');
         skipSpaces();
         copyUntil('}');
@@ -181,7 +183,9 @@ final class EscapeTranslator {
     private static String typeName(String type) {
         String name = type.toUpperCase(Locale.ROOT);
         String bare = name.startsWith("SQL_") ? name.substring("SQL_".length()) : name;
-        return bare.equals("DOUBLE") || bare.equals("FLOAT") ? "DOUBLE PRECISION" : bare;
+        return switch (bare) { case "DOUBLE", "FLOAT" -> "DOUBLE PRECISION"; case "BIT" -> "BOOLEAN"; case "TINYINT" -> "SMALLINT";
+case "CHAR", "NCHAR", "NVARCHAR", "LONGVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" -> "VARCHAR";
+case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "BYTEA"; case "TIMESTAMP_WITH_TIMEZONE" -> "TIMESTAMPTZ"; default -> bare; };
     }
 
     /** Splits an argument list at the commas outside parentheses and quotes. */

@@ -76,7 +76,9 @@ record KeyColumns(UnaryOperator<List<String>> chooser) {
         }
 
         @Override
-        public List<SqlType> parameterTypes() {
+        public List<SqlType> parameterTargets() { return statement.parameterTargets(); }
+
+@Override public List<SqlType> parameterTypes() {
             return statement.parameterTypes();
         }
     }

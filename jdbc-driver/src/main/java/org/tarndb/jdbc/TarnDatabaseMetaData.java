@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import org.tarndb.storage.type.Casts;
+import org.tarndb.jdbc.convert.JdbcTypes;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -18,8 +20,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** The database's capabilities, and its schema objects as seen by the connection's transaction. */
 final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
-    /** The keywords reported by {@link #getSQLKeywords()}, none of which is reserved in SQL:2003. */
-    private static final String KEYWORDS = "CURRENT_CATALOG,CURRENT_SCHEMA,ILIKE,LIMIT,OFFSET,QUALIFY,RETURNING";
+    
 
     private static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";
     private static final String STRING_FUNCTIONS =
@@ -170,7 +171,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     public ResultSet getFunctions(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String functionPattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.FUNCTIONS);
+        return result(session -> MetadataRows.functions(session, catalog, schemaPattern, functionPattern));
     }
 
     @Override
@@ -180,7 +181,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String functionPattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.FUNCTION_COLUMNS);
+        return result(session -> MetadataRows.functionColumns(session, catalog, schemaPattern, functionPattern, columnPattern));
     }
 
     @Override
@@ -358,7 +359,8 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public String getSQLKeywords() {
-        return KEYWORDS;
+        // Tools use the list for quoting, so including the words that SQL:2003 also reserves is harmless.
+return String.join(",", connection.session().reservedWords());
     }
 
     @Override
@@ -424,8 +426,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     }
 
     @Override
-    public boolean storesMixedCaseQuotedIdentifiers() {
-        return true;
+    public boolean storesMixedCaseQuotedIdentifiers() { return false;
     }
 
     @Override
@@ -500,13 +501,13 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsConvert(int fromType, int toType) {
-        return fromType == toType || isText(fromType) || isText(toType) || (isNumber(fromType) && isNumber(toType));
+        try { SqlType from = JdbcTypes.fromTypeCode(fromType); SqlType to = JdbcTypes.fromTypeCode(toType);
+return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exists(from, to);
+} catch (SQLException unsupportedType) { return false; }
     }
 
     @Override
-    public boolean supportsCoreSQLGrammar() {
-        return true;
-    }
+    public boolean supportsCoreSQLGrammar() { return false; }
 
     @Override
     public boolean supportsCorrelatedSubqueries() {
@@ -609,9 +610,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     }
 
     @Override
-    public boolean supportsSchemasInProcedureCalls() {
-        return false;
-    }
+    public boolean supportsSchemasInProcedureCalls() { return true; }
 
     @Override
     public boolean supportsSchemasInTableDefinitions() {
@@ -624,9 +623,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     }
 
     @Override
-    public boolean supportsStoredFunctionsUsingCallSyntax() {
-        return false;
-    }
+    public boolean supportsStoredFunctionsUsingCallSyntax() { return true; }
 
     @Override
     public boolean supportsStoredProcedures() {
@@ -668,17 +665,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
         return true;
     }
 
-    private static boolean isText(int type) {
-        return type == Types.CHAR || type == Types.VARCHAR;
-    }
-
-    private static boolean isNumber(int type) {
-        return switch (type) {
-            case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT -> true;
-            case Types.DECIMAL, Types.NUMERIC, Types.REAL, Types.FLOAT, Types.DOUBLE -> true;
-            default -> false;
-        };
-    }
+    
 
     // JDBC and transaction capabilities
 
@@ -849,7 +836,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public boolean supportsResultSetHoldability(int holdability) {
-        return holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT;
+        return holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT || holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT;
     }
 
     @Override

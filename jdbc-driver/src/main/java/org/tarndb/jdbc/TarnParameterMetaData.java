@@ -10,9 +10,9 @@ import org.tarndb.storage.type.SqlType;
 
 /** The inferred types of a prepared statement's parameters. */
 final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
-    private final List<SqlType> types;
+    private final List<SqlType> types; private final int outputCount;
 
-    TarnParameterMetaData(List<SqlType> types) {
+    TarnParameterMetaData(List<SqlType> types, int outputCount) { this.outputCount = outputCount;
         this.types = types;
     }
 
@@ -70,6 +70,6 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
     @Override
     public int getParameterMode(int parameter) throws SQLException {
         type(parameter);
-        return parameterModeIn;
+        return parameter <= outputCount ? parameterModeOut : parameterModeIn;
     }
 }

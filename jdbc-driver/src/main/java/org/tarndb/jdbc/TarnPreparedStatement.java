@@ -39,29 +39,28 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
-final class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
+class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     private final PreparedSql prepared;
     private final List<Parameters> batch = new ArrayList<>();
 
     /** The current values. Copied before modification while an open result set may still read them. */
     private Parameters parameters;
 
-    TarnPreparedStatement(TarnConnection connection, boolean scrollable, PreparedSql prepared) {
-        super(connection, scrollable);
+    TarnPreparedStatement(TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared) {
+        super(connection, scrollable, holdability);
         this.prepared = prepared;
         this.parameters = new Parameters(prepared.parameterTypes().size());
     }
 
-    private void set(int index, SqlType type, @Nullable Object value) throws SQLException {
-        requireOpen();
-        int count = parameters.count();
-        if (index < 1 || index > count) {
-            throw SqlErrors.of(
-                    ErrorCode.INVALID_INDEX,
-                    "parameter index " + index + " is out of range for a statement with " + count + " parameters");
-        }
-        writableParameters().set(index - 1, type, value);
-    }
+    /** Returns the number of output parameters, which precede the input parameters. */
+protected int outputCount() { return 0; }
+
+/** Converts a JDBC parameter index to an index into the input values. */
+private int inputIndex(int index) throws SQLException { requireOpen(); int input = index - 1 - outputCount();
+if (input < 0 || input >= parameters.count()) { throw SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter index " + index + " is out of range for a statement with " + parameters.count() + " parameters"); }
+return input; }
+
+private void set(int index, SqlType type, @Nullable Object value) throws SQLException { int input = inputIndex(index); writableParameters().set(input, type, value); }
 
     private Parameters writableParameters() {
         if (hasOpenRows()) {
@@ -76,15 +75,18 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
         writableParameters().clear();
     }
 
-    private void requireAllSet() throws SQLException {
+    /** Checks that the statement returns a result set, or that it does not. */
+protected void requireResultKind(boolean query) throws SQLException { if (query) { requireQuery(prepared); } else { requireNoQuery(prepared); } }
+
+private void requireAllSet() throws SQLException {
         for (int i = 0; i < parameters.count(); i++) {
             if (parameters.type(i) == null) {
-                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1));
+                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1 + outputCount()));
             }
         }
     }
 
-    private void run() throws SQLException {
+    protected void run() throws SQLException {
         requireOpen();
         requireAllSet();
         startExecution();
@@ -93,15 +95,14 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
 
     @Override
     public ResultSet executeQuery() throws SQLException {
-        requireQuery(prepared);
+        requireResultKind(true);
         run();
         return requireResultSet();
     }
 
     @Override
     public long executeLargeUpdate() throws SQLException {
-        requireNoQuery(prepared);
-        run();
+        requireResultKind(false); run();
         return getLargeUpdateCount();
     }
 
@@ -156,14 +157,14 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     }
 
     private long[] runAll(List<Parameters> parameterSets) throws SQLException {
-        long[] counts = new long[parameterSets.size()];
+        long[] counts = new long[parameterSets.size()]; boolean autoCommitted = connection.commitsEachStatement();
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
                 executePrepared(prepared, parameterSets.get(i));
                 counts[i] = getLargeUpdateCount();
             } catch (SQLException e) {
-                throw batchFailure(e, i, counts);
+                throw batchFailure(e, i, counts, autoCommitted);
             }
         }
         return counts;
@@ -179,7 +180,9 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     @Override
     public ParameterMetaData getParameterMetaData() throws SQLException {
         requireOpen();
-        return new TarnParameterMetaData(prepared.parameterTypes());
+        List<SqlType> types = new ArrayList<>(prepared.parameterTargets());
+if (outputCount() > 0) { types.add(0, prepared.columns().isEmpty() ? SqlType.TEXT : prepared.columns().get(0).type()); }
+return new TarnParameterMetaData(types, outputCount());
     }
 
     // JDBC forbids the methods that take SQL text on a prepared statement.
@@ -310,9 +313,7 @@ final class TarnPreparedStatement extends TarnStatement implements PreparedState
     public void setTimestamp(int index, @Nullable Timestamp value, @Nullable Calendar calendar) throws SQLException {
         if (value == null) {
             set(index, SqlType.TIMESTAMP, null);
-        } else if (index > 0
-                && index <= parameters.count()
-                && prepared.parameterTypes().get(index - 1).dependsOnZone()) {
+        } else if (prepared.parameterTypes().get(inputIndex(index)).dependsOnZone()) {
             // A Timestamp is an instant, which must not shift with the calendar or the session time zone.
             set(index, JavaValues.of(LegacyDates.toOffsetDateTime(value)));
         } else {

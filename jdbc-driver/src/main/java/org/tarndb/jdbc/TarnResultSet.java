@@ -39,7 +39,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A read-only JDBC result set. It shows the database as of the start of its query and stays readable after commit or
+ * A read-only JDBC result set. It shows the database as of the start of its query and by default stays readable after commit or
  * rollback. A forward-only result set streams its rows; a scrollable one holds them all in memory.
  *
  * <p>One thread at a time may read it, and any thread may close it.
@@ -342,7 +342,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     @Override
     public int getHoldability() throws SQLException {
         requireOpen();
-        return HOLD_CURSORS_OVER_COMMIT;
+        return statement == null ? HOLD_CURSORS_OVER_COMMIT : statement.getResultSetHoldability();
     }
 
     @Override

@@ -67,6 +67,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     protected final TarnConnection connection;
 
     private final boolean scrollable;
+private final int holdability;
     private long maxRows;
     private long timeoutNanos;
     private int fetchSize;
@@ -82,7 +83,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     /** The index build progress that the current execution has already reported, in tenths. */
     private int reportedTenths;
 
-    TarnStatement(TarnConnection connection, boolean scrollable) {
+    TarnStatement(TarnConnection connection, boolean scrollable, int holdability) { this.holdability = holdability;
         this.connection = connection;
         this.scrollable = scrollable;
         this.cancellation = connection.session().newCancellation();
@@ -131,8 +132,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setBuildListener(IGNORE_PROGRESS);
-            connection.session().setWarningListener(IGNORE_WARNINGS);
-            connection.unlockSession();
+            connection.session().setWarningListener(IGNORE_WARNINGS); connection.finishAndUnlockSession();
         }
     }
 
@@ -149,13 +149,14 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    private void storeResult(Result result, Cancellation current) {
+    /** Makes a result the current one. Called under the session lock. */
+protected void storeResult(Result result, Cancellation current) {
         Rows rows = result.rows();
         updateCount = result.updateCount();
         if (rows != null) {
             ResultLayout columns = ResultLayout.of(connection, rows.columns(), layout);
             layout = columns;
-            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current);
+            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current); if (holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT) { connection.closeWithTransaction(resultSet); }
         }
     }
 
@@ -395,16 +396,16 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         requireOpen();
         List<String> statements = List.copyOf(batch);
         batch.clear();
-        long[] counts = new long[statements.size()];
+        long[] counts = new long[statements.size()]; boolean autoCommitted = connection.commitsEachStatement();
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
                 PreparedSql prepared = prepare(statements.get(i), null);
                 requireNoQuery(prepared);
                 executePrepared(prepared, NO_PARAMETERS);
-                counts[i] = updateCount;
+                counts[i] = Math.max(0, updateCount);
             } catch (SQLException e) {
-                throw batchFailure(e, i, counts);
+                throw batchFailure(e, i, counts, autoCommitted);
             }
         }
         return counts;
@@ -414,9 +415,9 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
      * Creates the exception for a failed batch. It has no update counts if the error rolled back the transaction.
      *
      * @param failedIndex the 0-based index of the failed entry
+ * @param autoCommitted whether each entry ran in its own transaction
      */
-    protected static BatchUpdateException batchFailure(SQLException cause, int failedIndex, long[] counts) {
-        boolean rolledBack = String.valueOf(cause.getSQLState()).startsWith("40");
+    protected final BatchUpdateException batchFailure(SQLException cause, int failedIndex, long[] counts, boolean autoCommitted) { boolean rolledBack = !autoCommitted && String.valueOf(cause.getSQLState()).startsWith("40"); if (rolledBack) { keys = List.of(); }
         long[] completed = new long[rolledBack ? 0 : failedIndex];
         System.arraycopy(counts, 0, completed, 0, completed.length);
         BatchUpdateException failure = new BatchUpdateException(
@@ -624,7 +625,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     @Override
     public final int getResultSetHoldability() throws SQLException {
         requireOpen();
-        return ResultSet.HOLD_CURSORS_OVER_COMMIT;
+        return holdability;
     }
 
     @Override

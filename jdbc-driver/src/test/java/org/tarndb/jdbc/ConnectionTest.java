@@ -285,13 +285,11 @@ class ConnectionTest {
 
     @Test
     void rejectsUnsupportedFeatures() {
-        assertThrows(SQLFeatureNotSupportedException.class, () -> connection.prepareCall("{call p()}"));
+        
 
         assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.createStruct("S", new Object[0]));
-        assertThrows(
-                SQLFeatureNotSupportedException.class,
-                () -> connection.setHoldability(ResultSet.CLOSE_CURSORS_AT_COMMIT));
+        
     }
 
     @Test

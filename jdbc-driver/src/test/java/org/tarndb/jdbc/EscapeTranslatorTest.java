@@ -90,9 +90,7 @@ class EscapeTranslatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{call p(?)}", "{?=call p(?)}", "{? = call p(?)}"})
-    void rejectsProcedureCalls(String sql) {
-        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
-        assertEquals(ErrorCode.FEATURE_NOT_SUPPORTED, e.code());
+    @ValueSource(strings = { "{?=call p(?)}", "{? = call p(?)}"})
+    void rejectsResultParameterOutsideCallableStatement(String sql) { TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql)); assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
     }
 }

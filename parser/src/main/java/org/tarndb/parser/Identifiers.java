@@ -1,5 +1,6 @@
 package org.tarndb.parser;
 
+import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,4 +53,7 @@ public final class Identifiers {
         }
         return text.isBlank() ? names : null;
     }
+
+/** Returns the keywords that must be quoted, in upper case and alphabetical order. */
+public static Set<String> reservedWords() { return Keywords.reserved(); }
 }

@@ -36,9 +36,9 @@ public final class BinaryLob implements Blob {
     @Override
     public byte[] getBytes(long position, int length) throws SQLException {
         byte[] data = content();
-        LobRange.check(position, length, data.length);
+        LobRange.check(position, Math.min(length, 0), data.length);
         int from = (int) position - 1;
-        return Arrays.copyOfRange(data, from, Math.min(from + length, data.length));
+        return Arrays.copyOfRange(data, from, from + Math.min(length, data.length - from));
     }
 
     @Override
@@ -86,16 +86,17 @@ public final class BinaryLob implements Blob {
         return length;
     }
 
-    /** Returns a stream whose bytes are applied to this blob when the stream is closed. */
+    /** Returns a stream whose bytes are applied to this blob when the stream is flushed or closed. */
     @Override
     public OutputStream setBinaryStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length);
         return new ByteArrayOutputStream() {
             @Override
-            public void close() {
+            public void close() { flush(); reset(); }
+
+@Override public void flush() {
                 try {
                     setBytes(position, toByteArray());
-                    reset();
                 } catch (SQLException e) {
                     throw new IllegalStateException(e);
                 }

@@ -1,5 +1,6 @@
 package org.tarndb.jdbc.convert;
 
+import java.util.Arrays;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -184,7 +185,7 @@ public final class ColumnReader {
         return switch (kind) {
             case CHAR, VARCHAR, TEXT -> (String) rows.getObject(column);
             case SMALLINT, INTEGER, BIGINT -> Long.toString(rows.getLong(column));
-            case BOOLEAN -> type.literal(rows.getBoolean(column));
+            case BOOLEAN -> rows.getBoolean(column) ? "t" : "f";
             default -> type.format(Objects.requireNonNull(rows.get(column)), zone());
         };
     }
@@ -291,8 +292,7 @@ public final class ColumnReader {
             case BYTEA -> readBytes(rows, column);
             case DATE -> readSqlDate(rows, column, null);
             case TIME -> readSqlTime(rows, column, null);
-            case TIMESTAMP -> readSqlTimestamp(rows, column, null);
-            case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column);
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> readSqlTimestamp(rows, column, null);
             case INTERVAL, JSONB, ENUM, ROW -> readString(rows, column);
             case ARRAY -> readArray(rows, column);
             case DECIMAL, CHAR, VARCHAR, TEXT, JSON, UUID, UNKNOWN -> rows.getObject(column);
@@ -328,7 +328,9 @@ public final class ColumnReader {
 
     /** Reads a value as an instance of a class, for {@code getObject(column, targetClass)}. */
     public <T> T readAs(Class<T> targetClass, Rows rows, int column) throws SQLException {
-        Object value = kind == TypeKind.ARRAY && targetClass.isArray()
+        if (targetClass.isEnum()) { String label = readString(rows, column);
+return Arrays.stream(targetClass.getEnumConstants()).filter(constant -> ((Enum<?>) constant).name().equals(label)).findFirst().orElseThrow(() -> invalidSyntax(label, targetClass.getName(), null)); }
+Object value = kind == TypeKind.ARRAY && targetClass.isArray()
                 ? readArray(rows, column).toJavaArray(targetClass.getComponentType(), 1, Integer.MAX_VALUE)
                 : CONVERSIONS
                         .getOrDefault(targetClass, ColumnReader::readObject)

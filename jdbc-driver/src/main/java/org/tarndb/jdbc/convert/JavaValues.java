@@ -298,7 +298,7 @@ public final class JavaValues {
         if (value == null) {
             return new SqlValue(target, null);
         }
-        SqlValue source = JavaValues.of(value);
+        SqlValue source = of(value instanceof Boolean && target.kind().isCharacter() ? value.toString() : value);
         if (target.kind() == SqlType.UNKNOWN.kind()) {
             return source;
         }

@@ -56,8 +56,7 @@ public final class JdbcTypes {
             case BYTEA -> byte[].class;
             case DATE -> java.sql.Date.class;
             case TIME -> java.sql.Time.class;
-            case TIMESTAMP -> java.sql.Timestamp.class;
-            case TIMESTAMP_WITH_TIME_ZONE -> java.time.OffsetDateTime.class;
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> java.sql.Timestamp.class;
             case UUID -> java.util.UUID.class;
             case ARRAY -> java.sql.Array.class;
             case UNKNOWN -> Object.class;

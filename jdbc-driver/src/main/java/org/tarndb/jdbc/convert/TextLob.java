@@ -40,9 +40,9 @@ public final class TextLob implements NClob {
     @Override
     public String getSubString(long position, int length) throws SQLException {
         String text = content();
-        LobRange.check(position, length, text.length());
+        LobRange.check(position, Math.min(length, 0), text.length());
         int from = (int) position - 1;
-        return text.substring(from, Math.min(from + length, text.length()));
+        return text.substring(from, from + Math.min(length, text.length() - from));
     }
 
     @Override
@@ -89,27 +89,29 @@ public final class TextLob implements NClob {
         return length;
     }
 
-    /** Returns a stream whose bytes are applied to this clob when the stream is closed. */
+    /** Returns a stream whose bytes are applied to this clob when the stream is flushed or closed. */
     @Override
     public OutputStream setAsciiStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length());
         return new ByteArrayOutputStream() {
             @Override
-            public void close() {
-                writeBack(position, toString(StandardCharsets.US_ASCII));
+            public void flush() { writeBack(position, toString(StandardCharsets.US_ASCII)); }
+
+@Override public void close() { flush();
                 reset();
             }
         };
     }
 
-    /** Returns a writer whose text is applied to this clob when the writer is closed. */
+    /** Returns a writer whose text is applied to this clob when the writer is flushed or closed. */
     @Override
     public Writer setCharacterStream(long position) throws SQLException {
         LobRange.check(position, 0, content().length());
         return new StringWriter() {
             @Override
-            public void close() {
-                writeBack(position, toString());
+            public void flush() { writeBack(position, toString()); }
+
+@Override public void close() { flush();
                 getBuffer().setLength(0);
             }
         };

@@ -1,5 +1,8 @@
 package org.tarndb.jdbc.metadata;
 
+import org.tarndb.planner.api.FunctionInfo;
+import java.sql.Types;
+import java.util.Objects;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -226,7 +229,36 @@ public final class MetadataRows {
         return List.of();
     }
 
-    // Foreign keys
+    // Functions
+
+public static Rows functions(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
+List<@Nullable Object[]> rows = new ArrayList<>();
+for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+int type = function.returnsRows() ? DatabaseMetaData.functionReturnsTable : DatabaseMetaData.functionNoTable;
+rows.add(row(TableInfo.CATALOG, FunctionInfo.SCHEMA, function.name(), function.description(), type, function.specificName())); }
+return toRows(MetadataColumns.FUNCTIONS, rows); }
+
+public static Rows functionColumns(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern, @Nullable String columnPattern) {
+List<@Nullable Object[]> rows = new ArrayList<>();
+for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+if (!function.returnsRows()) { rows.add(functionColumn(function, function.results().get(0), DatabaseMetaData.functionReturn, 0)); }
+for (int i = 0; i < function.parameters().size(); i++) { rows.add(functionColumn(function, function.parameters().get(i), DatabaseMetaData.functionColumnIn, i + 1)); }
+for (int i = 0; function.returnsRows() && i < function.results().size(); i++) { rows.add(functionColumn(function, function.results().get(i), DatabaseMetaData.functionColumnResult, i + 1)); } }
+Predicate<String> names = like(columnPattern);
+rows.removeIf(row -> !names.test(String.valueOf(row[3])));
+return toRows(MetadataColumns.FUNCTION_COLUMNS, rows); }
+
+private static @Nullable Object[] functionColumn(FunctionInfo function, FunctionInfo.Value value, int role, int position) {
+SqlType type = Objects.requireNonNullElse(value.type(), SqlType.UNKNOWN);
+String name = Objects.requireNonNullElse(value.name(), role == DatabaseMetaData.functionColumnIn ? "$" + position : "returnValue");
+return row(TableInfo.CATALOG, FunctionInfo.SCHEMA, function.name(), name, role, value.type() == null ? Types.OTHER : JdbcTypes.typeCode(type.kind()), value.typeName(), JdbcTypes.precision(type), null, JdbcTypes.scale(type), JdbcTypes.radix(type), DatabaseMetaData.functionNullableUnknown, null, JdbcTypes.octetLength(type), position, "", function.specificName()); }
+
+private static List<FunctionInfo> findFunctions(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
+if (!matches(catalog, TableInfo.CATALOG) || !like(schemaPattern).test(FunctionInfo.SCHEMA)) { return List.of(); }
+Predicate<String> names = like(pattern);
+return session.functions().stream().filter(function -> names.test(function.name())).sorted(Comparator.comparing(FunctionInfo::specificName)).toList(); }
+
+// Foreign keys
 
     public static Rows importedKeys(Session session, BiPredicate<String, String> referencing) {
         return toRows(
@@ -430,8 +462,7 @@ public final class MetadataRows {
                 kind.isCharacter(),
                 kind.isCharacter() ? DatabaseMetaData.typeSearchable : DatabaseMetaData.typePredBasic,
                 !kind.isNumeric(),
-                kind == TypeKind.DECIMAL || kind.isInteger(),
-                false,
+                kind == TypeKind.DECIMAL || kind.isInteger(), kind.isInteger(),
                 null,
                 0,
                 kind == TypeKind.DECIMAL ? SqlType.MAX_DECIMAL_PRECISION : JdbcTypes.scale(largest),

@@ -53,7 +53,7 @@ class ColumnReaderTest {
                 Arguments.of(SqlType.BOOLEAN, true, Boolean.class, true),
                 Arguments.of(SqlType.BOOLEAN, true, Integer.class, 1),
                 Arguments.of(SqlType.BOOLEAN, false, BigDecimal.class, BigDecimal.ZERO),
-                Arguments.of(SqlType.BOOLEAN, true, String.class, "TRUE"),
+                Arguments.of(SqlType.BOOLEAN, true, String.class, "t"),
                 Arguments.of(SqlType.INTEGER, -7L, Byte.class, (byte) -7),
                 Arguments.of(SqlType.INTEGER, 300L, Short.class, (short) 300),
                 Arguments.of(SqlType.INTEGER, 7L, Integer.class, 7),

@@ -18,12 +18,6 @@ public record ScriptStatement(String text, Position start) {
         return new Position(start.line() + line - 1, scriptColumn, start.offset() + offset);
     }
 
-    /** Returns the number of {@code ?} tokens, including any that are JSON operators rather than parameters. */
-    public int parameterCount() {
-        return text.indexOf('?') < 0
-                ? 0
-                : (int) Tokenizer.tokens(text).getTokens().stream()
-                        .filter(token -> token.getType() == TarnLexer.QUESTION)
-                        .count();
-    }
+    /** Returns whether the statement contains a {@code $n} parameter. */
+public boolean hasNumberedParameters() { return text.indexOf('$') >= 0 && Tokenizer.tokens(text).getTokens().stream().anyMatch(token -> token.getType() == TarnLexer.NUMBERED_PARAMETER); }
 }

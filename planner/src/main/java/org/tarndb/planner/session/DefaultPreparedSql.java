@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -130,7 +131,9 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     @Override
-    public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+    public List<SqlType> parameterTargets() { List<SqlType> types = parameterTypes(); return IntStream.range(0, types.size()).mapToObj(i -> planned.parameterTargets().getOrDefault(i, types.get(i))).toList(); }
+
+@Override public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         if (!(body instanceof DmlStatement dml)) {
             return null;

@@ -1,5 +1,8 @@
 package org.tarndb.planner.session;
 
+import java.util.Map;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.api.FunctionInfo;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -117,7 +120,7 @@ public final class DefaultSession implements Session {
         } catch (TarnException e) {
             transaction.afterError(e);
             return new DefaultPreparedSql(
-                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), transaction.view(), List.of()));
+                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of()));
         } finally {
             context.close();
         }
@@ -595,7 +598,11 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public List<TableInfo> systemViews() {
+    public List<FunctionInfo> functions() { return FunctionRegistry.describe(); }
+
+@Override public Set<String> reservedWords() { return Identifiers.reservedWords(); }
+
+@Override public List<TableInfo> systemViews() {
         return TableDescriptions.describeSystemViews(this);
     }
 

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import java.util.Map;
+import org.tarndb.storage.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +34,7 @@ import org.tarndb.txn.view.ReadView;
  */
 record PlannedStatement(
         Catalog catalog,
-        StatementPlan plan,
-        List<TableSize> sizes,
+        StatementPlan plan, Map<Integer, SqlType> parameterTargets, List<TableSize> sizes,
         List<AsOf> asOfNodes,
         List<SnapshotScan> snapshotScans,
         List<SnapshotSource> snapshotSources) {
@@ -42,9 +43,9 @@ record PlannedStatement(
     /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_TABLE_ROWS = 256;
 
-    static PlannedStatement of(StatementPlan plan, ReadView view, List<SnapshotSource> snapshotSources) {
+    static PlannedStatement of(StatementPlan plan, Map<Integer, SqlType> parameterTargets, ReadView view, List<SnapshotSource> snapshotSources) {
         PlannedStatement planned = new PlannedStatement(
-                view.catalog(), plan, new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
+                view.catalog(), plan, Map.copyOf(parameterTargets), new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
         planned.collectAssumptions(plan.operators(), view);
         return planned;
     }

@@ -113,7 +113,7 @@ final class StatementPlanner {
             SearchPath searchPath, ReadView view, List<@Nullable SqlType> parameterTypes, StatementContext execution) {
         BindContext context = new BindContext(
                 new NameResolver(view.catalog(), searchPath),
-                new ParameterTypes(parameterTypes),
+                new ParameterTypes(parameterTypes, execution.parameterTargets()),
                 execution.cancellation());
         return new DefaultQueryPlanner(
                 context,

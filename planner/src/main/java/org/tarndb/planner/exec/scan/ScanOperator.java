@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.exec.Filter;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
@@ -52,7 +53,8 @@ final class ScanOperator implements Operator {
         this.filter = filter;
         boolean avoidReadAhead = context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK;
         int firstBlock = avoidReadAhead ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
-        this.growth = avoidReadAhead ? 2 : GROWTH;
+        boolean rowByRow = filter != null && Filter.runsRowByRow(filter, context); firstBlock = rowByRow ? 1 : firstBlock;
+this.growth = rowByRow ? 1 : avoidReadAhead ? 2 : GROWTH;
         this.needsKeys = decoder.needsKeys();
         this.keys = new byte[needsKeys ? firstBlock : 0][];
         this.rows = new byte[firstBlock][];

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import org.tarndb.storage.type.SqlType;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
@@ -48,6 +49,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
+private @Nullable Map<Integer, SqlType> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
     private @Nullable Reader copyInput;
@@ -166,7 +168,10 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return view;
     }
 
-    public FileSystem files() {
+    /** Returns the map in which planning records the types that parameters are stored in or compared with. */
+public Map<Integer, SqlType> parameterTargets() { if (parameterTargets == null) { parameterTargets = new HashMap<>(); } return parameterTargets; }
+
+public FileSystem files() {
         return env.files();
     }
 
