@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.tarndb.jdbc.TarnDataSource;
 
 /** The implementation of {@link TarnDatabase}. JUnit's stores create each database once and close it. Thread-safe. */
 @SuppressWarnings("deprecation") // JUnit 5 lacks the replacement of getOrComputeIfAbsent.
