@@ -111,14 +111,19 @@ final class EscapeTranslator {
                 rewriteFunction(out, outStart);
             }
             case "call" -> translateCallEscape();
-case "?=call", "?=", "?" -> throw error(ErrorCode.SYNTAX_ERROR, "a result parameter requires prepareCall", start);
+            case "?=call", "?=", "?" ->
+                throw error(ErrorCode.SYNTAX_ERROR, "a result parameter requires prepareCall", start);
             default -> throw error(ErrorCode.SYNTAX_ERROR, "unrecognized JDBC escape \"" + word + "\"", start);
         }
     }
 
-    private void translateCallEscape() { int start = out.append("SELECT * FROM").length(); copyUntil('}'); out.append(out.indexOf("(", start) < 0 ? "() AS result" : " AS result"); }
+    private void translateCallEscape() {
+        int start = out.append("SELECT * FROM").length();
+        copyUntil('}');
+        out.append(out.indexOf("(", start) < 0 ? "() AS result" : " AS result");
+    }
 
-private void translateLiteral(String keyword) {
+    private void translateLiteral(String keyword) {
         out.append(keyword).append(' ');
         skipSpaces();
         copyUntil('}');
@@ -183,9 +188,15 @@ private void translateLiteral(String keyword) {
     private static String typeName(String type) {
         String name = type.toUpperCase(Locale.ROOT);
         String bare = name.startsWith("SQL_") ? name.substring("SQL_".length()) : name;
-        return switch (bare) { case "DOUBLE", "FLOAT" -> "DOUBLE PRECISION"; case "BIT" -> "BOOLEAN"; case "TINYINT" -> "SMALLINT";
-case "CHAR", "NCHAR", "NVARCHAR", "LONGVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" -> "VARCHAR";
-case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "BYTEA"; case "TIMESTAMP_WITH_TIMEZONE" -> "TIMESTAMPTZ"; default -> bare; };
+        return switch (bare) {
+            case "DOUBLE", "FLOAT" -> "DOUBLE PRECISION";
+            case "BIT" -> "BOOLEAN";
+            case "TINYINT" -> "SMALLINT";
+            case "CHAR", "NCHAR", "NVARCHAR", "LONGVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" -> "VARCHAR";
+            case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "BYTEA";
+            case "TIMESTAMP_WITH_TIMEZONE" -> "TIMESTAMPTZ";
+            default -> bare;
+        };
     }
 
     /** Splits an argument list at the commas outside parentheses and quotes. */

@@ -76,9 +76,12 @@ record KeyColumns(UnaryOperator<List<String>> chooser) {
         }
 
         @Override
-        public List<SqlType> parameterTargets() { return statement.parameterTargets(); }
+        public List<SqlType> parameterTargets() {
+            return statement.parameterTargets();
+        }
 
-@Override public List<SqlType> parameterTypes() {
+        @Override
+        public List<SqlType> parameterTypes() {
             return statement.parameterTypes();
         }
     }

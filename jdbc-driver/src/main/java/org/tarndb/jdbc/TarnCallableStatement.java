@@ -1,301 +1,698 @@
 package org.tarndb.jdbc;
 
-import org.tarndb.planner.api.ListRows;
-import org.tarndb.planner.api.PreparedSql;
+import java.io.InputStream;
+import java.io.Reader;
+import java.math.BigDecimal;
+import java.net.URL;
+import java.sql.Array;
+import java.sql.Blob;
+import java.sql.CallableStatement;
+import java.sql.Clob;
+import java.sql.Date;
+import java.sql.NClob;
+import java.sql.Ref;
+import java.sql.ResultSet;
+import java.sql.RowId;
+import java.sql.SQLException;
+import java.sql.SQLType;
+import java.sql.SQLXML;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.util.Calendar;
 import java.util.List;
-import org.tarndb.storage.error.ErrorCode;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.api.Rows;
-import java.util.regex.Pattern;
-import org.tarndb.storage.error.Cancellation;
-import java.sql.ResultSet;
-import java.sql.CallableStatement;
-import java.util.Calendar;
-import java.sql.Ref;
-import java.sql.Date;
-import java.sql.Array;
-import java.sql.Time;
-import java.io.Reader;
-import java.sql.SQLException;
-import java.io.InputStream;
-import java.net.URL;
-import java.math.BigDecimal;
-import java.sql.Timestamp;
-import java.sql.SQLType;
-import java.sql.Blob;
-import java.sql.NClob;
-import java.sql.SQLXML;
-import java.util.Map;
-import java.sql.RowId;
-import java.sql.Clob;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 
 /** A function call. Its only possible output parameter is the result, which is converted when it is read. */
 final class TarnCallableStatement extends TarnPreparedStatement implements CallableStatement {
-private static final Pattern RESULT_PARAMETER = Pattern.compile("^\\s*\\{\\s*\\?\\s*=(?=\\s*(?i:call))");
-
-private final boolean hasOutput;
-private @Nullable ResultSet output;
-
-private TarnCallableStatement(TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared, boolean hasOutput) { super(connection, scrollable, holdability, prepared); this.hasOutput = hasOutput; }
-
-/** Prepares a call escape or any other statement. Requires the session lock. */
-static TarnCallableStatement of(TarnConnection connection, String sql, boolean scrollable, int holdability) {
-String call = RESULT_PARAMETER.matcher(sql).replaceFirst("{");
-return new TarnCallableStatement(connection, scrollable, holdability, connection.session().prepare(EscapeTranslator.translate(call)), !call.equals(sql)); }
-
-@Override protected int outputCount() { return hasOutput ? 1 : 0; }
-
-@Override protected void requireResultKind(boolean query) throws SQLException {
-if (!hasOutput) { super.requireResultKind(query); } else if (query) { throw SqlErrors.of(ErrorCode.WRONG_STATEMENT_KIND, "a call with a result parameter does not return rows"); } }
-
-@Override protected void run() throws SQLException { output = null; super.run(); if (output != null) { output.next(); } }
-
-@Override protected void storeResult(Result result, Cancellation current) {
-Rows rows = result.rows();
-if (!hasOutput || rows == null) { super.storeResult(result, current); return; }
-try (rows) {
-@Nullable Object[] row = rows.next() ? rows.toArray() : new @Nullable Object[rows.columns().size()];
-output = new TarnResultSet(connection, new ListRows(rows.columns(), List.<@Nullable Object[]>of(row))); } }
-
-private void requireOutput(int index) throws SQLException { requireOpen(); if (!hasOutput || index != 1) { throw SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter " + index + " is not an output parameter"); } }
-
-private ResultSet output(int index) throws SQLException { requireOutput(index); if (output == null) { throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "call has not been executed"); } return output; }
-
-@Override public boolean wasNull() throws SQLException { return output(1).wasNull(); }
-
-@Override public @Nullable Array getArray(int index) throws SQLException { return output(index).getArray(index); }
-
-@Deprecated @Override public @Nullable BigDecimal getBigDecimal(int index, int scale) throws SQLException { return output(index).getBigDecimal(index, scale); }
-
-@Override public @Nullable BigDecimal getBigDecimal(int index) throws SQLException { return output(index).getBigDecimal(index); }
-
-@Override public @Nullable Blob getBlob(int index) throws SQLException { return output(index).getBlob(index); }
-
-@Override public boolean getBoolean(int index) throws SQLException { return output(index).getBoolean(index); }
-
-@Override public byte getByte(int index) throws SQLException { return output(index).getByte(index); }
-
-@Override public byte @Nullable [] getBytes(int index) throws SQLException { return output(index).getBytes(index); }
-
-@Override public @Nullable Reader getCharacterStream(int index) throws SQLException { return output(index).getCharacterStream(index); }
-
-@Override public @Nullable Clob getClob(int index) throws SQLException { return output(index).getClob(index); }
-
-@Override public @Nullable Date getDate(int index) throws SQLException { return output(index).getDate(index); }
-
-@Override public @Nullable Date getDate(int index, Calendar calendar) throws SQLException { return output(index).getDate(index, calendar); }
-
-@Override public double getDouble(int index) throws SQLException { return output(index).getDouble(index); }
-
-@Override public float getFloat(int index) throws SQLException { return output(index).getFloat(index); }
-
-@Override public int getInt(int index) throws SQLException { return output(index).getInt(index); }
-
-@Override public long getLong(int index) throws SQLException { return output(index).getLong(index); }
-
-@Override public @Nullable Reader getNCharacterStream(int index) throws SQLException { return output(index).getNCharacterStream(index); }
-
-@Override public @Nullable NClob getNClob(int index) throws SQLException { return output(index).getNClob(index); }
-
-@Override public @Nullable String getNString(int index) throws SQLException { return output(index).getNString(index); }
-
-@Override public <T> @Nullable T getObject(int index, Class<T> type) throws SQLException { return output(index).getObject(index, type); }
-
-@Override public @Nullable Object getObject(int index) throws SQLException { return output(index).getObject(index); }
-
-@Override public @Nullable Object getObject(int index, Map<String, Class<?>> map) throws SQLException { return output(index).getObject(index, map); }
-
-@Override public @Nullable Ref getRef(int index) throws SQLException { return output(index).getRef(index); }
-
-@Override public @Nullable RowId getRowId(int index) throws SQLException { return output(index).getRowId(index); }
-
-@Override public @Nullable SQLXML getSQLXML(int index) throws SQLException { return output(index).getSQLXML(index); }
-
-@Override public short getShort(int index) throws SQLException { return output(index).getShort(index); }
-
-@Override public @Nullable String getString(int index) throws SQLException { return output(index).getString(index); }
-
-@Override public @Nullable Time getTime(int index) throws SQLException { return output(index).getTime(index); }
-
-@Override public @Nullable Time getTime(int index, Calendar calendar) throws SQLException { return output(index).getTime(index, calendar); }
-
-@Override public @Nullable Timestamp getTimestamp(int index) throws SQLException { return output(index).getTimestamp(index); }
-
-@Override public @Nullable Timestamp getTimestamp(int index, Calendar calendar) throws SQLException { return output(index).getTimestamp(index, calendar); }
-
-@Override public @Nullable URL getURL(int index) throws SQLException { return output(index).getURL(index); }
-
-@Override public void registerOutParameter(int index, SQLType type) throws SQLException { requireOutput(index); }
-
-@Override public void registerOutParameter(int index, SQLType type, String typeName) throws SQLException { requireOutput(index); }
-
-@Override public void registerOutParameter(int index, SQLType type, int scale) throws SQLException { requireOutput(index); }
-
-@Override public void registerOutParameter(int index, int type) throws SQLException { requireOutput(index); }
-
-@Override public void registerOutParameter(int index, int type, String typeName) throws SQLException { requireOutput(index); }
-
-@Override public void registerOutParameter(int index, int type, int scale) throws SQLException { requireOutput(index); }
-
-// Named parameters, which are not supported
-
-private static SQLException namedParameter() { return SqlErrors.notSupported("a named parameter"); }
-
-@Override public Array getArray(String name) throws SQLException { throw namedParameter(); }
-
-@Override public BigDecimal getBigDecimal(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Blob getBlob(String name) throws SQLException { throw namedParameter(); }
-
-@Override public boolean getBoolean(String name) throws SQLException { throw namedParameter(); }
-
-@Override public byte getByte(String name) throws SQLException { throw namedParameter(); }
-
-@Override public byte[] getBytes(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Reader getCharacterStream(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Clob getClob(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Date getDate(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Date getDate(String name, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public double getDouble(String name) throws SQLException { throw namedParameter(); }
-
-@Override public float getFloat(String name) throws SQLException { throw namedParameter(); }
-
-@Override public int getInt(String name) throws SQLException { throw namedParameter(); }
-
-@Override public long getLong(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Reader getNCharacterStream(String name) throws SQLException { throw namedParameter(); }
-
-@Override public NClob getNClob(String name) throws SQLException { throw namedParameter(); }
-
-@Override public String getNString(String name) throws SQLException { throw namedParameter(); }
-
-@Override public <T> T getObject(String name, Class<T> type) throws SQLException { throw namedParameter(); }
-
-@Override public Object getObject(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Object getObject(String name, Map<String, Class<?>> map) throws SQLException { throw namedParameter(); }
-
-@Override public Ref getRef(String name) throws SQLException { throw namedParameter(); }
-
-@Override public RowId getRowId(String name) throws SQLException { throw namedParameter(); }
-
-@Override public SQLXML getSQLXML(String name) throws SQLException { throw namedParameter(); }
-
-@Override public short getShort(String name) throws SQLException { throw namedParameter(); }
-
-@Override public String getString(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Time getTime(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Time getTime(String name, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public Timestamp getTimestamp(String name) throws SQLException { throw namedParameter(); }
-
-@Override public Timestamp getTimestamp(String name, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public URL getURL(String name) throws SQLException { throw namedParameter(); }
-
-@Override public void registerOutParameter(String name, int type) throws SQLException { throw namedParameter(); }
-
-@Override public void registerOutParameter(String name, int type, String typeName) throws SQLException { throw namedParameter(); }
-
-@Override public void registerOutParameter(String name, int type, int scale) throws SQLException { throw namedParameter(); }
-
-@Override public void setAsciiStream(String name, InputStream value) throws SQLException { throw namedParameter(); }
-
-@Override public void setAsciiStream(String name, InputStream value, int length) throws SQLException { throw namedParameter(); }
-
-@Override public void setAsciiStream(String name, InputStream value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setBigDecimal(String name, BigDecimal value) throws SQLException { throw namedParameter(); }
-
-@Override public void setBinaryStream(String name, InputStream value) throws SQLException { throw namedParameter(); }
-
-@Override public void setBinaryStream(String name, InputStream value, int length) throws SQLException { throw namedParameter(); }
-
-@Override public void setBinaryStream(String name, InputStream value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setBlob(String name, Blob value) throws SQLException { throw namedParameter(); }
-
-@Override public void setBlob(String name, InputStream value) throws SQLException { throw namedParameter(); }
-
-@Override public void setBlob(String name, InputStream value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setBoolean(String name, boolean value) throws SQLException { throw namedParameter(); }
-
-@Override public void setByte(String name, byte value) throws SQLException { throw namedParameter(); }
-
-@Override public void setBytes(String name, byte[] value) throws SQLException { throw namedParameter(); }
-
-@Override public void setCharacterStream(String name, Reader value) throws SQLException { throw namedParameter(); }
-
-@Override public void setCharacterStream(String name, Reader value, int length) throws SQLException { throw namedParameter(); }
-
-@Override public void setCharacterStream(String name, Reader value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setClob(String name, Clob value) throws SQLException { throw namedParameter(); }
-
-@Override public void setClob(String name, Reader value) throws SQLException { throw namedParameter(); }
-
-@Override public void setClob(String name, Reader value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setDate(String name, Date value) throws SQLException { throw namedParameter(); }
-
-@Override public void setDate(String name, Date value, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public void setDouble(String name, double value) throws SQLException { throw namedParameter(); }
-
-@Override public void setFloat(String name, float value) throws SQLException { throw namedParameter(); }
-
-@Override public void setInt(String name, int value) throws SQLException { throw namedParameter(); }
-
-@Override public void setLong(String name, long value) throws SQLException { throw namedParameter(); }
-
-@Override public void setNCharacterStream(String name, Reader value) throws SQLException { throw namedParameter(); }
-
-@Override public void setNCharacterStream(String name, Reader value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setNClob(String name, NClob value) throws SQLException { throw namedParameter(); }
-
-@Override public void setNClob(String name, Reader value) throws SQLException { throw namedParameter(); }
-
-@Override public void setNClob(String name, Reader value, long length) throws SQLException { throw namedParameter(); }
-
-@Override public void setNString(String name, String value) throws SQLException { throw namedParameter(); }
-
-@Override public void setNull(String name, int type) throws SQLException { throw namedParameter(); }
-
-@Override public void setNull(String name, int type, String typeName) throws SQLException { throw namedParameter(); }
-
-@Override public void setObject(String name, Object value) throws SQLException { throw namedParameter(); }
-
-@Override public void setObject(String name, Object value, int type) throws SQLException { throw namedParameter(); }
-
-@Override public void setObject(String name, Object value, int type, int scale) throws SQLException { throw namedParameter(); }
-
-@Override public void setRowId(String name, RowId value) throws SQLException { throw namedParameter(); }
-
-@Override public void setSQLXML(String name, SQLXML value) throws SQLException { throw namedParameter(); }
-
-@Override public void setShort(String name, short value) throws SQLException { throw namedParameter(); }
-
-@Override public void setString(String name, String value) throws SQLException { throw namedParameter(); }
-
-@Override public void setTime(String name, Time value) throws SQLException { throw namedParameter(); }
-
-@Override public void setTime(String name, Time value, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public void setTimestamp(String name, Timestamp value) throws SQLException { throw namedParameter(); }
-
-@Override public void setTimestamp(String name, Timestamp value, Calendar calendar) throws SQLException { throw namedParameter(); }
-
-@Override public void setURL(String name, URL value) throws SQLException { throw namedParameter(); }
+    private static final Pattern RESULT_PARAMETER = Pattern.compile("^\\s*\\{\\s*\\?\\s*=(?=\\s*(?i:call))");
+
+    private final boolean hasOutput;
+    private @Nullable ResultSet output;
+
+    private TarnCallableStatement(
+            TarnConnection connection, boolean scrollable, int holdability, PreparedSql prepared, boolean hasOutput) {
+        super(connection, scrollable, holdability, prepared);
+        this.hasOutput = hasOutput;
+    }
+
+    /** Prepares a call escape or any other statement. Requires the session lock. */
+    static TarnCallableStatement of(TarnConnection connection, String sql, boolean scrollable, int holdability) {
+        String call = RESULT_PARAMETER.matcher(sql).replaceFirst("{");
+        return new TarnCallableStatement(
+                connection,
+                scrollable,
+                holdability,
+                connection.session().prepare(EscapeTranslator.translate(call)),
+                !call.equals(sql));
+    }
+
+    @Override
+    protected int outputCount() {
+        return hasOutput ? 1 : 0;
+    }
+
+    @Override
+    protected void requireResultKind(boolean query) throws SQLException {
+        if (!hasOutput) {
+            super.requireResultKind(query);
+        } else if (query) {
+            throw SqlErrors.of(ErrorCode.WRONG_STATEMENT_KIND, "a call with a result parameter does not return rows");
+        }
+    }
+
+    @Override
+    protected void run() throws SQLException {
+        output = null;
+        super.run();
+        if (output != null) {
+            output.next();
+        }
+    }
+
+    @Override
+    protected void storeResult(Result result, Cancellation current) {
+        Rows rows = result.rows();
+        if (!hasOutput || rows == null) {
+            super.storeResult(result, current);
+            return;
+        }
+        try (rows) {
+            @Nullable
+            Object[] row = rows.next()
+                    ? rows.toArray()
+                    : new @Nullable Object[rows.columns().size()];
+            output = new TarnResultSet(connection, new ListRows(rows.columns(), List.<@Nullable Object[]>of(row)));
+        }
+    }
+
+    private void requireOutput(int index) throws SQLException {
+        requireOpen();
+        if (!hasOutput || index != 1) {
+            throw SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter " + index + " is not an output parameter");
+        }
+    }
+
+    private ResultSet output(int index) throws SQLException {
+        requireOutput(index);
+        if (output == null) {
+            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "call has not been executed");
+        }
+        return output;
+    }
+
+    @Override
+    public boolean wasNull() throws SQLException {
+        return output(1).wasNull();
+    }
+
+    @Override
+    public @Nullable Array getArray(int index) throws SQLException {
+        return output(index).getArray(index);
+    }
+
+    @Deprecated
+    @Override
+    public @Nullable BigDecimal getBigDecimal(int index, int scale) throws SQLException {
+        return output(index).getBigDecimal(index, scale);
+    }
+
+    @Override
+    public @Nullable BigDecimal getBigDecimal(int index) throws SQLException {
+        return output(index).getBigDecimal(index);
+    }
+
+    @Override
+    public @Nullable Blob getBlob(int index) throws SQLException {
+        return output(index).getBlob(index);
+    }
+
+    @Override
+    public boolean getBoolean(int index) throws SQLException {
+        return output(index).getBoolean(index);
+    }
+
+    @Override
+    public byte getByte(int index) throws SQLException {
+        return output(index).getByte(index);
+    }
+
+    @Override
+    public byte @Nullable [] getBytes(int index) throws SQLException {
+        return output(index).getBytes(index);
+    }
+
+    @Override
+    public @Nullable Reader getCharacterStream(int index) throws SQLException {
+        return output(index).getCharacterStream(index);
+    }
+
+    @Override
+    public @Nullable Clob getClob(int index) throws SQLException {
+        return output(index).getClob(index);
+    }
+
+    @Override
+    public @Nullable Date getDate(int index) throws SQLException {
+        return output(index).getDate(index);
+    }
+
+    @Override
+    public @Nullable Date getDate(int index, Calendar calendar) throws SQLException {
+        return output(index).getDate(index, calendar);
+    }
+
+    @Override
+    public double getDouble(int index) throws SQLException {
+        return output(index).getDouble(index);
+    }
+
+    @Override
+    public float getFloat(int index) throws SQLException {
+        return output(index).getFloat(index);
+    }
+
+    @Override
+    public int getInt(int index) throws SQLException {
+        return output(index).getInt(index);
+    }
+
+    @Override
+    public long getLong(int index) throws SQLException {
+        return output(index).getLong(index);
+    }
+
+    @Override
+    public @Nullable Reader getNCharacterStream(int index) throws SQLException {
+        return output(index).getNCharacterStream(index);
+    }
+
+    @Override
+    public @Nullable NClob getNClob(int index) throws SQLException {
+        return output(index).getNClob(index);
+    }
+
+    @Override
+    public @Nullable String getNString(int index) throws SQLException {
+        return output(index).getNString(index);
+    }
+
+    @Override
+    public <T> @Nullable T getObject(int index, Class<T> type) throws SQLException {
+        return output(index).getObject(index, type);
+    }
+
+    @Override
+    public @Nullable Object getObject(int index) throws SQLException {
+        return output(index).getObject(index);
+    }
+
+    @Override
+    public @Nullable Object getObject(int index, Map<String, Class<?>> map) throws SQLException {
+        return output(index).getObject(index, map);
+    }
+
+    @Override
+    public @Nullable Ref getRef(int index) throws SQLException {
+        return output(index).getRef(index);
+    }
+
+    @Override
+    public @Nullable RowId getRowId(int index) throws SQLException {
+        return output(index).getRowId(index);
+    }
+
+    @Override
+    public @Nullable SQLXML getSQLXML(int index) throws SQLException {
+        return output(index).getSQLXML(index);
+    }
+
+    @Override
+    public short getShort(int index) throws SQLException {
+        return output(index).getShort(index);
+    }
+
+    @Override
+    public @Nullable String getString(int index) throws SQLException {
+        return output(index).getString(index);
+    }
+
+    @Override
+    public @Nullable Time getTime(int index) throws SQLException {
+        return output(index).getTime(index);
+    }
+
+    @Override
+    public @Nullable Time getTime(int index, Calendar calendar) throws SQLException {
+        return output(index).getTime(index, calendar);
+    }
+
+    @Override
+    public @Nullable Timestamp getTimestamp(int index) throws SQLException {
+        return output(index).getTimestamp(index);
+    }
+
+    @Override
+    public @Nullable Timestamp getTimestamp(int index, Calendar calendar) throws SQLException {
+        return output(index).getTimestamp(index, calendar);
+    }
+
+    @Override
+    public @Nullable URL getURL(int index) throws SQLException {
+        return output(index).getURL(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, SQLType type) throws SQLException {
+        requireOutput(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, SQLType type, String typeName) throws SQLException {
+        requireOutput(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, SQLType type, int scale) throws SQLException {
+        requireOutput(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, int type) throws SQLException {
+        requireOutput(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, int type, String typeName) throws SQLException {
+        requireOutput(index);
+    }
+
+    @Override
+    public void registerOutParameter(int index, int type, int scale) throws SQLException {
+        requireOutput(index);
+    }
+
+    // Named parameters, which are not supported
+
+    private static SQLException namedParameter() {
+        return SqlErrors.notSupported("a named parameter");
+    }
+
+    @Override
+    public Array getArray(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public BigDecimal getBigDecimal(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Blob getBlob(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public boolean getBoolean(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public byte getByte(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public byte[] getBytes(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Reader getCharacterStream(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Clob getClob(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Date getDate(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Date getDate(String name, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public double getDouble(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public float getFloat(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public int getInt(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public long getLong(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Reader getNCharacterStream(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public NClob getNClob(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public String getNString(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public <T> T getObject(String name, Class<T> type) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Object getObject(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Object getObject(String name, Map<String, Class<?>> map) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Ref getRef(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public RowId getRowId(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public SQLXML getSQLXML(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public short getShort(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public String getString(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Time getTime(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Time getTime(String name, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Timestamp getTimestamp(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public Timestamp getTimestamp(String name, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public URL getURL(String name) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void registerOutParameter(String name, int type) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void registerOutParameter(String name, int type, String typeName) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void registerOutParameter(String name, int type, int scale) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setAsciiStream(String name, InputStream value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setAsciiStream(String name, InputStream value, int length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setAsciiStream(String name, InputStream value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBigDecimal(String name, BigDecimal value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBinaryStream(String name, InputStream value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBinaryStream(String name, InputStream value, int length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBinaryStream(String name, InputStream value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBlob(String name, Blob value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBlob(String name, InputStream value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBlob(String name, InputStream value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBoolean(String name, boolean value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setByte(String name, byte value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setBytes(String name, byte[] value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setCharacterStream(String name, Reader value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setCharacterStream(String name, Reader value, int length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setCharacterStream(String name, Reader value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setClob(String name, Clob value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setClob(String name, Reader value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setClob(String name, Reader value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setDate(String name, Date value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setDate(String name, Date value, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setDouble(String name, double value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setFloat(String name, float value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setInt(String name, int value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setLong(String name, long value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNCharacterStream(String name, Reader value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNCharacterStream(String name, Reader value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNClob(String name, NClob value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNClob(String name, Reader value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNClob(String name, Reader value, long length) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNString(String name, String value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNull(String name, int type) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setNull(String name, int type, String typeName) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setObject(String name, Object value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setObject(String name, Object value, int type) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setObject(String name, Object value, int type, int scale) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setRowId(String name, RowId value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setSQLXML(String name, SQLXML value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setShort(String name, short value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setString(String name, String value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setTime(String name, Time value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setTime(String name, Time value, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setTimestamp(String name, Timestamp value) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setTimestamp(String name, Timestamp value, Calendar calendar) throws SQLException {
+        throw namedParameter();
+    }
+
+    @Override
+    public void setURL(String name, URL value) throws SQLException {
+        throw namedParameter();
+    }
 }

@@ -1,7 +1,5 @@
 package org.tarndb.jdbc;
 
-import java.util.ArrayList;
-import java.util.List;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.Reader;
 import java.io.Writer;
@@ -23,6 +21,8 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Struct;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,10 +72,10 @@ final class TarnConnection implements Connection, JdbcWrapper, CopyStreams, Tran
     private @Nullable SQLWarning warnings;
 
     private volatile int networkTimeoutMillis;
-private volatile int defaultHoldability = ResultSet.HOLD_CURSORS_OVER_COMMIT;
+    private volatile int defaultHoldability = ResultSet.HOLD_CURSORS_OVER_COMMIT;
 
-/** The result sets that close when the open transaction ends. Accessed under the session lock. */
-private final List<TarnResultSet> unheldResultSets = new ArrayList<>(0);
+    /** The result sets that close when the open transaction ends. Accessed under the session lock. */
+    private final List<TarnResultSet> unheldResultSets = new ArrayList<>(0);
 
     TarnConnection(ConnectionSettings settings, Session session) {
         this.settings = settings;
@@ -104,12 +104,25 @@ private final List<TarnResultSet> unheldResultSets = new ArrayList<>(0);
     }
 
     /** Arranges for a result set to close with the open transaction, if there is one. Requires the session lock. */
-void closeWithTransaction(TarnResultSet resultSet) { if (session.inTransaction()) { unheldResultSets.removeIf(TarnResultSet::isClosed); unheldResultSets.add(resultSet); } }
+    void closeWithTransaction(TarnResultSet resultSet) {
+        if (session.inTransaction()) {
+            unheldResultSets.removeIf(TarnResultSet::isClosed);
+            unheldResultSets.add(resultSet);
+        }
+    }
 
-/** Releases the session lock after an operation that may have ended the transaction. */
-void finishAndUnlockSession() throws SQLException { try { while (!unheldResultSets.isEmpty() && !session.inTransaction()) { unheldResultSets.remove(unheldResultSets.size() - 1).close(); } } finally { unlockSession(); } }
+    /** Releases the session lock after an operation that may have ended the transaction. */
+    void finishAndUnlockSession() throws SQLException {
+        try {
+            while (!unheldResultSets.isEmpty() && !session.inTransaction()) {
+                unheldResultSets.remove(unheldResultSets.size() - 1).close();
+            }
+        } finally {
+            unlockSession();
+        }
+    }
 
-Session session() {
+    Session session() {
         return session;
     }
 
@@ -136,7 +149,9 @@ Session session() {
             requireOpen();
             return work.run();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            throw SqlErrors.of(e); } finally { finishAndUnlockSession();
+            throw SqlErrors.of(e);
+        } finally {
+            finishAndUnlockSession();
         }
     }
 
@@ -198,9 +213,13 @@ Session session() {
         return prepare(sql, isScrollable(type, concurrency), checkHoldability(holdability), null);
     }
 
-    private PreparedStatement prepare(String sql, boolean scrollable, int holdability, @Nullable KeyColumns keys) throws SQLException {
+    private PreparedStatement prepare(String sql, boolean scrollable, int holdability, @Nullable KeyColumns keys)
+            throws SQLException {
         return callLocked(() -> new TarnPreparedStatement(
-                this, scrollable, holdability, KeyColumns.prepare(EscapeTranslator.translate(sql), keys, session::prepare)));
+                this,
+                scrollable,
+                holdability,
+                KeyColumns.prepare(EscapeTranslator.translate(sql), keys, session::prepare)));
     }
 
     @Override
@@ -464,9 +483,15 @@ Session session() {
         return type == ResultSet.TYPE_SCROLL_INSENSITIVE;
     }
 
-    private static int checkHoldability(int holdability) throws SQLException { requireValidOption(holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT || holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT, "result set holdability", holdability); return holdability; }
+    private static int checkHoldability(int holdability) throws SQLException {
+        requireValidOption(
+                holdability == ResultSet.HOLD_CURSORS_OVER_COMMIT || holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT,
+                "result set holdability",
+                holdability);
+        return holdability;
+    }
 
-private static void requireValidOption(boolean valid, String option, int value) throws SQLException {
+    private static void requireValidOption(boolean valid, String option, int value) throws SQLException {
         if (!valid) {
             throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid " + option + ": " + value);
         }
@@ -657,6 +682,7 @@ private static void requireValidOption(boolean valid, String option, int value) 
 
     @Override
     public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability) throws SQLException {
-        return callLocked(() -> TarnCallableStatement.of(this, sql, isScrollable(type, concurrency), checkHoldability(holdability)));
+        return callLocked(() ->
+                TarnCallableStatement.of(this, sql, isScrollable(type, concurrency), checkHoldability(holdability)));
     }
 }

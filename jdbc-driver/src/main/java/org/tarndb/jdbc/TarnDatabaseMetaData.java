@@ -1,26 +1,24 @@
 package org.tarndb.jdbc;
 
-import org.tarndb.storage.type.Casts;
-import org.tarndb.jdbc.convert.JdbcTypes;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 import java.sql.SQLException;
-import java.sql.Types;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
 /** The database's capabilities, and its schema objects as seen by the connection's transaction. */
 final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
-    
 
     private static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";
     private static final String STRING_FUNCTIONS =
@@ -181,7 +179,8 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String functionPattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return result(session -> MetadataRows.functionColumns(session, catalog, schemaPattern, functionPattern, columnPattern));
+        return result(session ->
+                MetadataRows.functionColumns(session, catalog, schemaPattern, functionPattern, columnPattern));
     }
 
     @Override
@@ -360,7 +359,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     @Override
     public String getSQLKeywords() {
         // Tools use the list for quoting, so including the words that SQL:2003 also reserves is harmless.
-return String.join(",", connection.session().reservedWords());
+        return String.join(",", connection.session().reservedWords());
     }
 
     @Override
@@ -426,7 +425,8 @@ return String.join(",", connection.session().reservedWords());
     }
 
     @Override
-    public boolean storesMixedCaseQuotedIdentifiers() { return false;
+    public boolean storesMixedCaseQuotedIdentifiers() {
+        return false;
     }
 
     @Override
@@ -466,12 +466,12 @@ return String.join(",", connection.session().reservedWords());
 
     @Override
     public boolean supportsCatalogsInDataManipulation() {
-        return false;
+        return true;
     }
 
     @Override
     public boolean supportsCatalogsInIndexDefinitions() {
-        return false;
+        return true;
     }
 
     @Override
@@ -486,7 +486,7 @@ return String.join(",", connection.session().reservedWords());
 
     @Override
     public boolean supportsCatalogsInTableDefinitions() {
-        return false;
+        return true;
     }
 
     @Override
@@ -501,13 +501,19 @@ return String.join(",", connection.session().reservedWords());
 
     @Override
     public boolean supportsConvert(int fromType, int toType) {
-        try { SqlType from = JdbcTypes.fromTypeCode(fromType); SqlType to = JdbcTypes.fromTypeCode(toType);
-return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exists(from, to);
-} catch (SQLException unsupportedType) { return false; }
+        try {
+            SqlType from = JdbcTypes.fromTypeCode(fromType);
+            SqlType to = JdbcTypes.fromTypeCode(toType);
+            return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exists(from, to);
+        } catch (SQLException unsupportedType) {
+            return false;
+        }
     }
 
     @Override
-    public boolean supportsCoreSQLGrammar() { return false; }
+    public boolean supportsCoreSQLGrammar() {
+        return false;
+    }
 
     @Override
     public boolean supportsCorrelatedSubqueries() {
@@ -610,7 +616,9 @@ return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exi
     }
 
     @Override
-    public boolean supportsSchemasInProcedureCalls() { return true; }
+    public boolean supportsSchemasInProcedureCalls() {
+        return true;
+    }
 
     @Override
     public boolean supportsSchemasInTableDefinitions() {
@@ -623,7 +631,9 @@ return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exi
     }
 
     @Override
-    public boolean supportsStoredFunctionsUsingCallSyntax() { return true; }
+    public boolean supportsStoredFunctionsUsingCallSyntax() {
+        return true;
+    }
 
     @Override
     public boolean supportsStoredProcedures() {
@@ -664,8 +674,6 @@ return !from.equals(SqlType.UNKNOWN) && !to.equals(SqlType.UNKNOWN) && Casts.exi
     public boolean supportsUnionAll() {
         return true;
     }
-
-    
 
     // JDBC and transaction capabilities
 

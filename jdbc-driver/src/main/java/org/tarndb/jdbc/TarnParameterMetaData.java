@@ -10,9 +10,11 @@ import org.tarndb.storage.type.SqlType;
 
 /** The inferred types of a prepared statement's parameters. */
 final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
-    private final List<SqlType> types; private final int outputCount;
+    private final List<SqlType> types;
+    private final int outputCount;
 
-    TarnParameterMetaData(List<SqlType> types, int outputCount) { this.outputCount = outputCount;
+    TarnParameterMetaData(List<SqlType> types, int outputCount) {
+        this.outputCount = outputCount;
         this.types = types;
     }
 

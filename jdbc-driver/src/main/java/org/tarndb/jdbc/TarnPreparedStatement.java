@@ -53,14 +53,27 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     }
 
     /** Returns the number of output parameters, which precede the input parameters. */
-protected int outputCount() { return 0; }
+    protected int outputCount() {
+        return 0;
+    }
 
-/** Converts a JDBC parameter index to an index into the input values. */
-private int inputIndex(int index) throws SQLException { requireOpen(); int input = index - 1 - outputCount();
-if (input < 0 || input >= parameters.count()) { throw SqlErrors.of(ErrorCode.INVALID_INDEX, "parameter index " + index + " is out of range for a statement with " + parameters.count() + " parameters"); }
-return input; }
+    /** Converts a JDBC parameter index to an index into the input values. */
+    private int inputIndex(int index) throws SQLException {
+        requireOpen();
+        int input = index - 1 - outputCount();
+        if (input < 0 || input >= parameters.count()) {
+            throw SqlErrors.of(
+                    ErrorCode.INVALID_INDEX,
+                    "parameter index " + index + " is out of range for a statement with " + parameters.count()
+                            + " parameters");
+        }
+        return input;
+    }
 
-private void set(int index, SqlType type, @Nullable Object value) throws SQLException { int input = inputIndex(index); writableParameters().set(input, type, value); }
+    private void set(int index, SqlType type, @Nullable Object value) throws SQLException {
+        int input = inputIndex(index);
+        writableParameters().set(input, type, value);
+    }
 
     private Parameters writableParameters() {
         if (hasOpenRows()) {
@@ -76,12 +89,19 @@ private void set(int index, SqlType type, @Nullable Object value) throws SQLExce
     }
 
     /** Checks that the statement returns a result set, or that it does not. */
-protected void requireResultKind(boolean query) throws SQLException { if (query) { requireQuery(prepared); } else { requireNoQuery(prepared); } }
+    protected void requireResultKind(boolean query) throws SQLException {
+        if (query) {
+            requireQuery(prepared);
+        } else {
+            requireNoQuery(prepared);
+        }
+    }
 
-private void requireAllSet() throws SQLException {
+    private void requireAllSet() throws SQLException {
         for (int i = 0; i < parameters.count(); i++) {
             if (parameters.type(i) == null) {
-                throw SqlErrors.of(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1 + outputCount()));
+                throw SqlErrors.of(
+                        ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1 + outputCount()));
             }
         }
     }
@@ -102,7 +122,8 @@ private void requireAllSet() throws SQLException {
 
     @Override
     public long executeLargeUpdate() throws SQLException {
-        requireResultKind(false); run();
+        requireResultKind(false);
+        run();
         return getLargeUpdateCount();
     }
 
@@ -157,7 +178,8 @@ private void requireAllSet() throws SQLException {
     }
 
     private long[] runAll(List<Parameters> parameterSets) throws SQLException {
-        long[] counts = new long[parameterSets.size()]; boolean autoCommitted = connection.commitsEachStatement();
+        long[] counts = new long[parameterSets.size()];
+        boolean autoCommitted = connection.commitsEachStatement();
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
@@ -181,8 +203,14 @@ private void requireAllSet() throws SQLException {
     public ParameterMetaData getParameterMetaData() throws SQLException {
         requireOpen();
         List<SqlType> types = new ArrayList<>(prepared.parameterTargets());
-if (outputCount() > 0) { types.add(0, prepared.columns().isEmpty() ? SqlType.TEXT : prepared.columns().get(0).type()); }
-return new TarnParameterMetaData(types, outputCount());
+        if (outputCount() > 0) {
+            types.add(
+                    0,
+                    prepared.columns().isEmpty()
+                            ? SqlType.TEXT
+                            : prepared.columns().get(0).type());
+        }
+        return new TarnParameterMetaData(types, outputCount());
     }
 
     // JDBC forbids the methods that take SQL text on a prepared statement.

@@ -67,7 +67,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     protected final TarnConnection connection;
 
     private final boolean scrollable;
-private final int holdability;
+    private final int holdability;
     private long maxRows;
     private long timeoutNanos;
     private int fetchSize;
@@ -83,7 +83,8 @@ private final int holdability;
     /** The index build progress that the current execution has already reported, in tenths. */
     private int reportedTenths;
 
-    TarnStatement(TarnConnection connection, boolean scrollable, int holdability) { this.holdability = holdability;
+    TarnStatement(TarnConnection connection, boolean scrollable, int holdability) {
+        this.holdability = holdability;
         this.connection = connection;
         this.scrollable = scrollable;
         this.cancellation = connection.session().newCancellation();
@@ -132,7 +133,8 @@ private final int holdability;
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setBuildListener(IGNORE_PROGRESS);
-            connection.session().setWarningListener(IGNORE_WARNINGS); connection.finishAndUnlockSession();
+            connection.session().setWarningListener(IGNORE_WARNINGS);
+            connection.finishAndUnlockSession();
         }
     }
 
@@ -150,13 +152,16 @@ private final int holdability;
     }
 
     /** Makes a result the current one. Called under the session lock. */
-protected void storeResult(Result result, Cancellation current) {
+    protected void storeResult(Result result, Cancellation current) {
         Rows rows = result.rows();
         updateCount = result.updateCount();
         if (rows != null) {
             ResultLayout columns = ResultLayout.of(connection, rows.columns(), layout);
             layout = columns;
-            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current); if (holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT) { connection.closeWithTransaction(resultSet); }
+            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current);
+            if (holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT) {
+                connection.closeWithTransaction(resultSet);
+            }
         }
     }
 
@@ -396,7 +401,8 @@ protected void storeResult(Result result, Cancellation current) {
         requireOpen();
         List<String> statements = List.copyOf(batch);
         batch.clear();
-        long[] counts = new long[statements.size()]; boolean autoCommitted = connection.commitsEachStatement();
+        long[] counts = new long[statements.size()];
+        boolean autoCommitted = connection.commitsEachStatement();
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
@@ -415,9 +421,15 @@ protected void storeResult(Result result, Cancellation current) {
      * Creates the exception for a failed batch. It has no update counts if the error rolled back the transaction.
      *
      * @param failedIndex the 0-based index of the failed entry
- * @param autoCommitted whether each entry ran in its own transaction
+     * @param autoCommitted whether each entry ran in its own transaction
      */
-    protected final BatchUpdateException batchFailure(SQLException cause, int failedIndex, long[] counts, boolean autoCommitted) { boolean rolledBack = !autoCommitted && String.valueOf(cause.getSQLState()).startsWith("40"); if (rolledBack) { keys = List.of(); }
+    protected final BatchUpdateException batchFailure(
+            SQLException cause, int failedIndex, long[] counts, boolean autoCommitted) {
+        boolean rolledBack =
+                !autoCommitted && String.valueOf(cause.getSQLState()).startsWith("40");
+        if (rolledBack) {
+            keys = List.of();
+        }
         long[] completed = new long[rolledBack ? 0 : failedIndex];
         System.arraycopy(counts, 0, completed, 0, completed.length);
         BatchUpdateException failure = new BatchUpdateException(

@@ -285,11 +285,9 @@ class ConnectionTest {
 
     @Test
     void rejectsUnsupportedFeatures() {
-        
 
         assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
         assertThrows(SQLFeatureNotSupportedException.class, () -> connection.createStruct("S", new Object[0]));
-        
     }
 
     @Test

@@ -90,7 +90,9 @@ class EscapeTranslatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "{?=call p(?)}", "{? = call p(?)}"})
-    void rejectsResultParameterOutsideCallableStatement(String sql) { TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql)); assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
+    @ValueSource(strings = {"{?=call p(?)}", "{? = call p(?)}"})
+    void rejectsResultParameterOutsideCallableStatement(String sql) {
+        TarnException e = assertThrows(TarnException.class, () -> EscapeTranslator.translate(sql));
+        assertEquals(ErrorCode.SYNTAX_ERROR, e.code());
     }
 }

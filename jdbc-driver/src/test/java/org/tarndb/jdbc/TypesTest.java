@@ -175,7 +175,7 @@ class TypesTest {
                         LocalDateTime.class,
                         LocalDateTime.of(1960, 1, 1, 0, 0, 0, 1000)),
                 Arguments.of("tz", offset, OffsetDateTime.class, offset.withOffsetSameInstant(ZoneOffset.UTC)),
-                Arguments.of("tz", offset, Object.class, offset.withOffsetSameInstant(ZoneOffset.UTC)),
+                Arguments.of("tz", offset, Object.class, Timestamp.from(offset.toInstant())),
                 Arguments.of("tz", offset, Instant.class, offset.toInstant()),
                 Arguments.of("tz", offset, Timestamp.class, Timestamp.from(offset.toInstant())),
                 Arguments.of(

@@ -1,9 +1,9 @@
 package org.tarndb.parser;
 
-import java.util.Set;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +54,8 @@ public final class Identifiers {
         return text.isBlank() ? names : null;
     }
 
-/** Returns the keywords that must be quoted, in upper case and alphabetical order. */
-public static Set<String> reservedWords() { return Keywords.reserved(); }
+    /** Returns the keywords that must be quoted, in upper case and alphabetical order. */
+    public static Set<String> reservedWords() {
+        return Keywords.reserved();
+    }
 }

@@ -92,9 +92,13 @@ public final class BinaryLob implements Blob {
         LobRange.check(position, 0, content().length);
         return new ByteArrayOutputStream() {
             @Override
-            public void close() { flush(); reset(); }
+            public void close() {
+                flush();
+                reset();
+            }
 
-@Override public void flush() {
+            @Override
+            public void flush() {
                 try {
                     setBytes(position, toByteArray());
                 } catch (SQLException e) {

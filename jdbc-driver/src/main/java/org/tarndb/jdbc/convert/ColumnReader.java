@@ -1,6 +1,5 @@
 package org.tarndb.jdbc.convert;
 
-import java.util.Arrays;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.Reader;
@@ -30,6 +29,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Locale;
@@ -328,9 +328,14 @@ public final class ColumnReader {
 
     /** Reads a value as an instance of a class, for {@code getObject(column, targetClass)}. */
     public <T> T readAs(Class<T> targetClass, Rows rows, int column) throws SQLException {
-        if (targetClass.isEnum()) { String label = readString(rows, column);
-return Arrays.stream(targetClass.getEnumConstants()).filter(constant -> ((Enum<?>) constant).name().equals(label)).findFirst().orElseThrow(() -> invalidSyntax(label, targetClass.getName(), null)); }
-Object value = kind == TypeKind.ARRAY && targetClass.isArray()
+        if (targetClass.isEnum()) {
+            String label = readString(rows, column);
+            return Arrays.stream(targetClass.getEnumConstants())
+                    .filter(constant -> ((Enum<?>) constant).name().equals(label))
+                    .findFirst()
+                    .orElseThrow(() -> invalidSyntax(label, targetClass.getName(), null));
+        }
+        Object value = kind == TypeKind.ARRAY && targetClass.isArray()
                 ? readArray(rows, column).toJavaArray(targetClass.getComponentType(), 1, Integer.MAX_VALUE)
                 : CONVERSIONS
                         .getOrDefault(targetClass, ColumnReader::readObject)

@@ -95,9 +95,13 @@ public final class TextLob implements NClob {
         LobRange.check(position, 0, content().length());
         return new ByteArrayOutputStream() {
             @Override
-            public void flush() { writeBack(position, toString(StandardCharsets.US_ASCII)); }
+            public void flush() {
+                writeBack(position, toString(StandardCharsets.US_ASCII));
+            }
 
-@Override public void close() { flush();
+            @Override
+            public void close() {
+                flush();
                 reset();
             }
         };
@@ -109,9 +113,13 @@ public final class TextLob implements NClob {
         LobRange.check(position, 0, content().length());
         return new StringWriter() {
             @Override
-            public void flush() { writeBack(position, toString()); }
+            public void flush() {
+                writeBack(position, toString());
+            }
 
-@Override public void close() { flush();
+            @Override
+            public void close() {
+                flush();
                 getBuffer().setLength(0);
             }
         };

@@ -1,18 +1,18 @@
 package org.tarndb.jdbc.metadata;
 
-import org.tarndb.planner.api.FunctionInfo;
-import java.sql.Types;
-import java.util.Objects;
 import java.sql.DatabaseMetaData;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JdbcTypes;
+import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -231,34 +231,86 @@ public final class MetadataRows {
 
     // Functions
 
-public static Rows functions(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
-List<@Nullable Object[]> rows = new ArrayList<>();
-for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
-int type = function.returnsRows() ? DatabaseMetaData.functionReturnsTable : DatabaseMetaData.functionNoTable;
-rows.add(row(TableInfo.CATALOG, FunctionInfo.SCHEMA, function.name(), function.description(), type, function.specificName())); }
-return toRows(MetadataColumns.FUNCTIONS, rows); }
+    public static Rows functions(
+            Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+            int type =
+                    function.returnsRows() ? DatabaseMetaData.functionReturnsTable : DatabaseMetaData.functionNoTable;
+            rows.add(row(
+                    TableInfo.CATALOG,
+                    FunctionInfo.SCHEMA,
+                    function.name(),
+                    function.description(),
+                    type,
+                    function.specificName()));
+        }
+        return toRows(MetadataColumns.FUNCTIONS, rows);
+    }
 
-public static Rows functionColumns(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern, @Nullable String columnPattern) {
-List<@Nullable Object[]> rows = new ArrayList<>();
-for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
-if (!function.returnsRows()) { rows.add(functionColumn(function, function.results().get(0), DatabaseMetaData.functionReturn, 0)); }
-for (int i = 0; i < function.parameters().size(); i++) { rows.add(functionColumn(function, function.parameters().get(i), DatabaseMetaData.functionColumnIn, i + 1)); }
-for (int i = 0; function.returnsRows() && i < function.results().size(); i++) { rows.add(functionColumn(function, function.results().get(i), DatabaseMetaData.functionColumnResult, i + 1)); } }
-Predicate<String> names = like(columnPattern);
-rows.removeIf(row -> !names.test(String.valueOf(row[3])));
-return toRows(MetadataColumns.FUNCTION_COLUMNS, rows); }
+    public static Rows functionColumns(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schemaPattern,
+            @Nullable String pattern,
+            @Nullable String columnPattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (FunctionInfo function : findFunctions(session, catalog, schemaPattern, pattern)) {
+            if (!function.returnsRows()) {
+                rows.add(functionColumn(function, function.results().get(0), DatabaseMetaData.functionReturn, 0));
+            }
+            for (int i = 0; i < function.parameters().size(); i++) {
+                rows.add(functionColumn(
+                        function, function.parameters().get(i), DatabaseMetaData.functionColumnIn, i + 1));
+            }
+            for (int i = 0; function.returnsRows() && i < function.results().size(); i++) {
+                rows.add(functionColumn(
+                        function, function.results().get(i), DatabaseMetaData.functionColumnResult, i + 1));
+            }
+        }
+        Predicate<String> names = like(columnPattern);
+        rows.removeIf(row -> !names.test(String.valueOf(row[3])));
+        return toRows(MetadataColumns.FUNCTION_COLUMNS, rows);
+    }
 
-private static @Nullable Object[] functionColumn(FunctionInfo function, FunctionInfo.Value value, int role, int position) {
-SqlType type = Objects.requireNonNullElse(value.type(), SqlType.UNKNOWN);
-String name = Objects.requireNonNullElse(value.name(), role == DatabaseMetaData.functionColumnIn ? "$" + position : "returnValue");
-return row(TableInfo.CATALOG, FunctionInfo.SCHEMA, function.name(), name, role, value.type() == null ? Types.OTHER : JdbcTypes.typeCode(type.kind()), value.typeName(), JdbcTypes.precision(type), null, JdbcTypes.scale(type), JdbcTypes.radix(type), DatabaseMetaData.functionNullableUnknown, null, JdbcTypes.octetLength(type), position, "", function.specificName()); }
+    private static @Nullable Object[] functionColumn(
+            FunctionInfo function, FunctionInfo.Value value, int role, int position) {
+        SqlType type = Objects.requireNonNullElse(value.type(), SqlType.UNKNOWN);
+        String name = Objects.requireNonNullElse(
+                value.name(), role == DatabaseMetaData.functionColumnIn ? "$" + position : "returnValue");
+        return row(
+                TableInfo.CATALOG,
+                FunctionInfo.SCHEMA,
+                function.name(),
+                name,
+                role,
+                value.type() == null ? Types.OTHER : JdbcTypes.typeCode(type.kind()),
+                value.typeName(),
+                JdbcTypes.precision(type),
+                null,
+                JdbcTypes.scale(type),
+                JdbcTypes.radix(type),
+                DatabaseMetaData.functionNullableUnknown,
+                null,
+                JdbcTypes.octetLength(type),
+                position,
+                "",
+                function.specificName());
+    }
 
-private static List<FunctionInfo> findFunctions(Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
-if (!matches(catalog, TableInfo.CATALOG) || !like(schemaPattern).test(FunctionInfo.SCHEMA)) { return List.of(); }
-Predicate<String> names = like(pattern);
-return session.functions().stream().filter(function -> names.test(function.name())).sorted(Comparator.comparing(FunctionInfo::specificName)).toList(); }
+    private static List<FunctionInfo> findFunctions(
+            Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
+        if (!matches(catalog, TableInfo.CATALOG) || !like(schemaPattern).test(FunctionInfo.SCHEMA)) {
+            return List.of();
+        }
+        Predicate<String> names = like(pattern);
+        return session.functions().stream()
+                .filter(function -> names.test(function.name()))
+                .sorted(Comparator.comparing(FunctionInfo::specificName))
+                .toList();
+    }
 
-// Foreign keys
+    // Foreign keys
 
     public static Rows importedKeys(Session session, BiPredicate<String, String> referencing) {
         return toRows(
@@ -462,7 +514,8 @@ return session.functions().stream().filter(function -> names.test(function.name(
                 kind.isCharacter(),
                 kind.isCharacter() ? DatabaseMetaData.typeSearchable : DatabaseMetaData.typePredBasic,
                 !kind.isNumeric(),
-                kind == TypeKind.DECIMAL || kind.isInteger(), kind.isInteger(),
+                kind == TypeKind.DECIMAL || kind.isInteger(),
+                kind.isInteger(),
                 null,
                 0,
                 kind == TypeKind.DECIMAL ? SqlType.MAX_DECIMAL_PRECISION : JdbcTypes.scale(largest),

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.math.BigDecimal;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -130,7 +131,11 @@ class ColumnReaderTest {
                         -1L,
                         LocalDateTime.class,
                         LocalDateTime.of(1969, 12, 31, 23, 59, 59, 999_999_000)),
-                Arguments.of(SqlType.TIMESTAMP_TZ, noonMicros, Object.class, noon.atOffset(ZoneOffset.UTC)),
+                Arguments.of(
+                        SqlType.TIMESTAMP_TZ,
+                        noonMicros,
+                        Object.class,
+                        Timestamp.from(noon.atOffset(ZoneOffset.UTC).toInstant())),
                 Arguments.of(SqlType.TIMESTAMP_TZ, DateTimes.INFINITY, OffsetDateTime.class, OffsetDateTime.MAX),
                 Arguments.of(
                         SqlType.TIMESTAMP_TZ,

@@ -19,5 +19,9 @@ public record ScriptStatement(String text, Position start) {
     }
 
     /** Returns whether the statement contains a {@code $n} parameter. */
-public boolean hasNumberedParameters() { return text.indexOf('$') >= 0 && Tokenizer.tokens(text).getTokens().stream().anyMatch(token -> token.getType() == TarnLexer.NUMBERED_PARAMETER); }
+    public boolean hasNumberedParameters() {
+        return text.indexOf('$') >= 0
+                && Tokenizer.tokens(text).getTokens().stream()
+                        .anyMatch(token -> token.getType() == TarnLexer.NUMBERED_PARAMETER);
+    }
 }

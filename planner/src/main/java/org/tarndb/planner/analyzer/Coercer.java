@@ -124,7 +124,10 @@ public final class Coercer {
     Expr resolveLike(Expr expr, SqlType other) {
         if (!isUnknown(expr)) {
             return expr;
-        } if (expr instanceof ParameterRef parameter && other.kind() != TypeKind.UNKNOWN) { parameters.setTarget(parameter.index(), other); }
+        }
+        if (expr instanceof ParameterRef parameter && other.kind() != TypeKind.UNKNOWN) {
+            parameters.setTarget(parameter.index(), other);
+        }
         return coerce(
                 expr,
                 expr instanceof ParameterRef && other.kind().isInteger() ? SqlType.BIGINT : other.unconstrained());

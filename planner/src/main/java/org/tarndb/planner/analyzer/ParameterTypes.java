@@ -1,9 +1,9 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.type.SqlType;
@@ -14,16 +14,22 @@ public final class ParameterTypes {
     private final List<@Nullable SqlType> declared;
     private final List<SqlType> types = new ArrayList<>();
     private final List<Integer> uses = new ArrayList<>();
-private final Map<Integer, SqlType> targets;
+    private final Map<Integer, SqlType> targets;
 
     /** Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. */
     public ParameterTypes(List<@Nullable SqlType> declared) {
-        this(declared, new HashMap<>()); }
+        this(declared, new HashMap<>());
+    }
 
-/** Also records in {@code targets} the type that each parameter is first stored in or compared with. */
-public ParameterTypes(List<@Nullable SqlType> declared, Map<Integer, SqlType> targets) { this.declared = declared; this.targets = targets; }
+    /** Also records in {@code targets} the type that each parameter is first stored in or compared with. */
+    public ParameterTypes(List<@Nullable SqlType> declared, Map<Integer, SqlType> targets) {
+        this.declared = declared;
+        this.targets = targets;
+    }
 
-void setTarget(int index, SqlType type) { targets.putIfAbsent(index, type); }
+    void setTarget(int index, SqlType type) {
+        targets.putIfAbsent(index, type);
+    }
 
     /** Returns a reference to a parameter, whose type is UNKNOWN until it is inferred. */
     ParameterRef use(int index) {

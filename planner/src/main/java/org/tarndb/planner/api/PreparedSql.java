@@ -20,8 +20,10 @@ public interface PreparedSql {
     /** Returns the parameter types, inferred from the expressions that use the parameters. */
     List<SqlType> parameterTypes();
 
-/** Returns the parameter types to show to a client: those of the target columns, which a plan may widen. */
-default List<SqlType> parameterTargets() { return parameterTypes(); }
+    /** Returns the parameter types to show to a client: those of the target columns, which a plan may widen. */
+    default List<SqlType> parameterTargets() {
+        return parameterTypes();
+    }
 
     /**
      * Returns the text of this statement with a RETURNING clause, or null unless it is an INSERT, UPDATE, DELETE or MERGE.

@@ -1,10 +1,10 @@
 package org.tarndb.planner.api;
 
-import java.util.Set;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -131,11 +131,11 @@ public interface Session extends AutoCloseable {
     /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA}. */
     List<TableInfo> systemViews();
 
-/** Describes all overloads of the built-in and application functions. */
-List<FunctionInfo> functions();
+    /** Describes all overloads of the built-in and application functions. */
+    List<FunctionInfo> functions();
 
-/** Returns the reserved keywords in upper case and alphabetical order. Thread-safe. */
-Set<String> reservedWords();
+    /** Returns the reserved keywords in upper case and alphabetical order. Thread-safe. */
+    Set<String> reservedWords();
 
     /** Returns the warnings from recovery. They are reported only to the session that opened the database. */
     List<String> startupWarnings();

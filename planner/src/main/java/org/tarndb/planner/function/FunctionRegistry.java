@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.planner.api.FunctionInfo;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -121,15 +121,35 @@ public final class FunctionRegistry {
     }
 
     /** Describes all overloads other than operators. */
-public static List<FunctionInfo> describe() {
-return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION)).flatMap(index -> Declarations.of(index.library).stream())
-.flatMap(declaration -> Signature.parseAll(declaration.signature).stream().filter(signature -> !Signature.isOperator(signature.name()))
-.map(signature -> new FunctionInfo(signature.name(), declaration.description, describe(signature.parameters()), describe(signature.results()), declaration.kind == FunctionDefinition.Kind.SET_RETURNING))).toList(); }
+    public static List<FunctionInfo> describe() {
+        return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
+                .flatMap(index -> Declarations.of(index.library).stream())
+                .flatMap(declaration -> Signature.parseAll(declaration.signature).stream()
+                        .filter(signature -> !Signature.isOperator(signature.name()))
+                        .map(signature -> new FunctionInfo(
+                                signature.name(),
+                                declaration.description,
+                                describe(signature.parameters()),
+                                describe(signature.results()),
+                                declaration.kind == FunctionDefinition.Kind.SET_RETURNING)))
+                .toList();
+    }
 
-private static List<FunctionInfo.Value> describe(List<Signature.Parameter> parameters) {
-return parameters.stream().map(parameter -> parameter.type() instanceof DeclaredType.Concrete concrete ? new FunctionInfo.Value(parameter.name(), concrete.type(), concrete.type().shortName()) : new FunctionInfo.Value(parameter.name(), null, parameter.type().toString().toLowerCase(Locale.ROOT))).toList(); }
+    private static List<FunctionInfo.Value> describe(List<Signature.Parameter> parameters) {
+        return parameters.stream()
+                .map(parameter -> parameter.type() instanceof DeclaredType.Concrete concrete
+                        ? new FunctionInfo.Value(
+                                parameter.name(),
+                                concrete.type(),
+                                concrete.type().shortName())
+                        : new FunctionInfo.Value(
+                                parameter.name(),
+                                null,
+                                parameter.type().toString().toLowerCase(Locale.ROOT)))
+                .toList();
+    }
 
-private static List<FunctionDefinition> overloads(String name) {
+    private static List<FunctionDefinition> overloads(String name) {
         List<FunctionDefinition> overloads = new ArrayList<>();
         BUILT_IN.forEach(index -> overloads.addAll(index.find(name)));
         return overloads.isEmpty() ? APPLICATION.find(name) : overloads;

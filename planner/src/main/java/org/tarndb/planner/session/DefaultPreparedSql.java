@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -131,9 +131,15 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     @Override
-    public List<SqlType> parameterTargets() { List<SqlType> types = parameterTypes(); return IntStream.range(0, types.size()).mapToObj(i -> planned.parameterTargets().getOrDefault(i, types.get(i))).toList(); }
+    public List<SqlType> parameterTargets() {
+        List<SqlType> types = parameterTypes();
+        return IntStream.range(0, types.size())
+                .mapToObj(i -> planned.parameterTargets().getOrDefault(i, types.get(i)))
+                .toList();
+    }
 
-@Override public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+    @Override
+    public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         if (!(body instanceof DmlStatement dml)) {
             return null;

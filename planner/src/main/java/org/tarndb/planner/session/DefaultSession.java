@@ -1,12 +1,10 @@
 package org.tarndb.planner.session;
 
-import java.util.Map;
-import org.tarndb.planner.function.FunctionRegistry;
-import org.tarndb.planner.api.FunctionInfo;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,6 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -31,6 +30,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -120,7 +120,9 @@ public final class DefaultSession implements Session {
         } catch (TarnException e) {
             transaction.afterError(e);
             return new DefaultPreparedSql(
-                    this, parsed, PlannedStatement.of(UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of()));
+                    this,
+                    parsed,
+                    PlannedStatement.of(UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of()));
         } finally {
             context.close();
         }
@@ -598,11 +600,17 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public List<FunctionInfo> functions() { return FunctionRegistry.describe(); }
+    public List<FunctionInfo> functions() {
+        return FunctionRegistry.describe();
+    }
 
-@Override public Set<String> reservedWords() { return Identifiers.reservedWords(); }
+    @Override
+    public Set<String> reservedWords() {
+        return Identifiers.reservedWords();
+    }
 
-@Override public List<TableInfo> systemViews() {
+    @Override
+    public List<TableInfo> systemViews() {
         return TableDescriptions.describeSystemViews(this);
     }
 

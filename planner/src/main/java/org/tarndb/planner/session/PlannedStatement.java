@@ -1,9 +1,8 @@
 package org.tarndb.planner.session;
 
-import java.util.Map;
-import org.tarndb.storage.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
@@ -20,6 +19,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -34,7 +34,9 @@ import org.tarndb.txn.view.ReadView;
  */
 record PlannedStatement(
         Catalog catalog,
-        StatementPlan plan, Map<Integer, SqlType> parameterTargets, List<TableSize> sizes,
+        StatementPlan plan,
+        Map<Integer, SqlType> parameterTargets,
+        List<TableSize> sizes,
         List<AsOf> asOfNodes,
         List<SnapshotScan> snapshotScans,
         List<SnapshotSource> snapshotSources) {
@@ -43,9 +45,19 @@ record PlannedStatement(
     /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_TABLE_ROWS = 256;
 
-    static PlannedStatement of(StatementPlan plan, Map<Integer, SqlType> parameterTargets, ReadView view, List<SnapshotSource> snapshotSources) {
+    static PlannedStatement of(
+            StatementPlan plan,
+            Map<Integer, SqlType> parameterTargets,
+            ReadView view,
+            List<SnapshotSource> snapshotSources) {
         PlannedStatement planned = new PlannedStatement(
-                view.catalog(), plan, Map.copyOf(parameterTargets), new ArrayList<>(1), new ArrayList<>(0), new ArrayList<>(0), snapshotSources);
+                view.catalog(),
+                plan,
+                Map.copyOf(parameterTargets),
+                new ArrayList<>(1),
+                new ArrayList<>(0),
+                new ArrayList<>(0),
+                snapshotSources);
         planned.collectAssumptions(plan.operators(), view);
         return planned;
     }

@@ -1,16 +1,16 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.SqlParser;
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.error.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -24,9 +24,11 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A string of several statements. Each is planned just before it runs, because it may depend on the earlier ones. */
-record PreparedScript(String sql, List<ScriptStatement> statements, List<ParameterRange> ranges, List<SqlType> parameterTypes) implements PreparedSql {
-/** The parameters of one statement. {@code ?} markers continue the numbering, and {@code $n} refers to the whole script. */
-record ParameterRange(int offset, int count) {}
+record PreparedScript(
+        String sql, List<ScriptStatement> statements, List<ParameterRange> ranges, List<SqlType> parameterTypes)
+        implements PreparedSql {
+    /** The parameters of one statement. {@code ?} markers continue the numbering, and {@code $n} refers to the whole script. */
+    record ParameterRange(int offset, int count) {}
 
     /** Splits SQL text. Returns null if it has only one statement. */
     static @Nullable PreparedScript of(String sql) {
@@ -35,17 +37,29 @@ record ParameterRange(int offset, int count) {}
             return null;
         }
         List<ScriptStatement> statements = ScriptSplitter.split(sql);
-        if (statements.size() < 2) { return null; }
-List<ParameterRange> ranges = new ArrayList<>(); int total = 0;
-for (ScriptStatement statement : statements) {
-boolean numbered = statement.hasNumberedParameters();
-ParameterRange range = new ParameterRange(numbered ? 0 : total, numbered || statement.text().contains("?") ? countParameters(statement) : 0);
-ranges.add(range); total = Math.max(total, range.offset + range.count); }
-return new PreparedScript(sql, statements, ranges, Collections.nCopies(total, SqlType.TEXT)); }
+        if (statements.size() < 2) {
+            return null;
+        }
+        List<ParameterRange> ranges = new ArrayList<>();
+        int total = 0;
+        for (ScriptStatement statement : statements) {
+            boolean numbered = statement.hasNumberedParameters();
+            ParameterRange range = new ParameterRange(
+                    numbered ? 0 : total, numbered || statement.text().contains("?") ? countParameters(statement) : 0);
+            ranges.add(range);
+            total = Math.max(total, range.offset + range.count);
+        }
+        return new PreparedScript(sql, statements, ranges, Collections.nCopies(total, SqlType.TEXT));
+    }
 
-/** Parses the statement, because only the grammar distinguishes a marker from the JSON operator. */
-private static int countParameters(ScriptStatement statement) {
-try { return SqlPrinter.parameterCount(new SqlParser().parse(statement.text())); } catch (ParseException e) { throw locate(StatementErrors.from(e), statement); } }
+    /** Parses the statement, because only the grammar distinguishes a marker from the JSON operator. */
+    private static int countParameters(ScriptStatement statement) {
+        try {
+            return SqlPrinter.parameterCount(new SqlParser().parse(statement.text()));
+        } catch (ParseException e) {
+            throw locate(StatementErrors.from(e), statement);
+        }
+    }
 
     @Override
     public StatementKind kind() {
@@ -64,7 +78,8 @@ try { return SqlPrinter.parameterCount(new SqlParser().parse(statement.text()));
         session.transaction().beginScript();
         try {
             for (ScriptStatement statement : statements) {
-                ParameterRange range = ranges.get(results.size()); Parameters own = parameters.slice(Math.min(range.offset, parameters.count()), range.count);
+                ParameterRange range = ranges.get(results.size());
+                Parameters own = parameters.slice(Math.min(range.offset, parameters.count()), range.count);
                 results.add(buffer(
                         session.execute(session.prepare(statement.text(), 0, cancellation), own, 0, cancellation),
                         memory));

@@ -275,7 +275,7 @@ final class SessionTransaction {
             throw abortedError(failure);
         }
         Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
-locks.attach(transaction);
+        locks.attach(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(durability());
         clearNextModes();

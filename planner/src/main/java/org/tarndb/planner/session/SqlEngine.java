@@ -131,7 +131,8 @@ public final class SqlEngine implements AutoCloseable {
         }
         try {
             planned = PlannedStatement.of(
-                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context), context.parameterTargets(),
+                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context),
+                    context.parameterTargets(),
                     view,
                     context.snapshotSources());
         } catch (StackOverflowError e) {

@@ -144,7 +144,7 @@ public final class Sequences {
                     .sequencePositions()
                     .getOrDefault(sequence.counterId(), initialPosition(sequence));
         }
-        
+
         return counter(sequence).settle();
     }
 
@@ -156,7 +156,6 @@ public final class Sequences {
             return counter == null ? stored : counter.settle();
         });
         return version.withSequencePositions(positions);
-
     }
 
     /** Commits the exact positions, so that a clean shutdown skips no values. */

@@ -1,12 +1,12 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.exec.Filter;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Exprs;
@@ -53,8 +53,9 @@ final class ScanOperator implements Operator {
         this.filter = filter;
         boolean avoidReadAhead = context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK;
         int firstBlock = avoidReadAhead ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
-        boolean rowByRow = filter != null && Filter.runsRowByRow(filter, context); firstBlock = rowByRow ? 1 : firstBlock;
-this.growth = rowByRow ? 1 : avoidReadAhead ? 2 : GROWTH;
+        boolean rowByRow = filter != null && Filter.runsRowByRow(filter, context);
+        firstBlock = rowByRow ? 1 : firstBlock;
+        this.growth = rowByRow ? 1 : avoidReadAhead ? 2 : GROWTH;
         this.needsKeys = decoder.needsKeys();
         this.keys = new byte[needsKeys ? firstBlock : 0][];
         this.rows = new byte[firstBlock][];

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.statement;
 
-import org.tarndb.storage.type.SqlType;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
@@ -26,6 +25,7 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
@@ -49,7 +49,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
-private @Nullable Map<Integer, SqlType> parameterTargets;
+    private @Nullable Map<Integer, SqlType> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
     private @Nullable Reader copyInput;
@@ -169,9 +169,14 @@ private @Nullable Map<Integer, SqlType> parameterTargets;
     }
 
     /** Returns the map in which planning records the types that parameters are stored in or compared with. */
-public Map<Integer, SqlType> parameterTargets() { if (parameterTargets == null) { parameterTargets = new HashMap<>(); } return parameterTargets; }
+    public Map<Integer, SqlType> parameterTargets() {
+        if (parameterTargets == null) {
+            parameterTargets = new HashMap<>();
+        }
+        return parameterTargets;
+    }
 
-public FileSystem files() {
+    public FileSystem files() {
         return env.files();
     }
 
