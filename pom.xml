@@ -47,6 +47,7 @@
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
     <re2j.version>1.8</re2j.version>
+    <scram.version>3.4</scram.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-text.version>1.11.0</commons-text.version>
@@ -266,6 +267,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-common</artifactId>
+        <version>${scram.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -123,6 +123,10 @@
               <shadedPattern>org.tarndb.shaded.com.jayway.</shadedPattern>
             </relocation>
             <relocation>
+              <pattern>com.ongres.</pattern>
+              <shadedPattern>org.tarndb.shaded.com.ongres.</shadedPattern>
+            </relocation>
+            <relocation>
               <pattern>de.siegmar.</pattern>
               <shadedPattern>org.tarndb.shaded.de.siegmar.</shadedPattern>
             </relocation>

@@ -246,7 +246,7 @@ createExtension
     ;
 
 createSchema
-    : CREATE SCHEMA ifNotExists? identifier
+    : CREATE SCHEMA ifNotExists? (identifier (AUTHORIZATION userName)? | AUTHORIZATION identifier)
     ;
 
 truncate

@@ -65,6 +65,7 @@ resetVariable
 variableName
     : ALL
     | TIME ZONE
+    | SESSION AUTHORIZATION
     | TRANSACTION ISOLATION LEVEL
     | qualifiedName
     ;

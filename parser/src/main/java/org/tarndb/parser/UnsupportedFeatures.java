@@ -19,21 +19,24 @@ final class UnsupportedFeatures {
     private static final String OBJECTS =
             "(ACCESS METHOD|AGGREGATE|CAST|COLLATION|CONVERSION|DATABASE|DEFAULT PRIVILEGES|DOMAIN|EVENT TRIGGER"
                     + "|EXTENSION|FOREIGN DATA WRAPPER|FOREIGN TABLE|FUNCTION|GROUP|LANGUAGE|LARGE OBJECT"
-                    + "|MATERIALIZED VIEW|OPERATOR|OWNED|POLICY|PROCEDURE|ROLE|ROUTINE|RULE|SERVER|STATISTICS"
-                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER)";
+                    + "|MATERIALIZED VIEW|OPERATOR|POLICY|PROCEDURE|ROUTINE|RULE|SERVER|STATISTICS"
+                    + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|TRIGGER|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
             new Feature(
                     "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:CONSTRAINT |TRUSTED |PROCEDURAL )*" + OBJECTS,
                     "$1 $2"),
-            new Feature(
-                    "(CALL|CLOSE|CLUSTER|DEALLOCATE|DECLARE|DISCARD|DO|EXECUTE|FETCH|GRANT|LISTEN|LOAD|MOVE)", "$1"),
-            new Feature("(NOTIFY|PREPARE TRANSACTION|PREPARE|REASSIGN OWNED|REVOKE|SECURITY LABEL|UNLISTEN)", "$1"),
+            new Feature("(CALL|CLOSE|CLUSTER|DEALLOCATE|DECLARE|DISCARD|DO|EXECUTE|FETCH|LISTEN|LOAD|MOVE)", "$1"),
+            new Feature("(NOTIFY|PREPARE TRANSACTION|PREPARE|SECURITY LABEL|UNLISTEN)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
-            new Feature(
-                    "(SET ROLE|SET SESSION AUTHORIZATION|SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
+            new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS \\(", "a composite type"),
+            new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ (TO|FROM)", "role membership"),
+            new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
+            new Feature("(GRANT|REVOKE) .* ON (?:ALL )?(FUNCTION|PROCEDURE|ROUTINE|TYPE|LANGUAGE)S?", "$1 ON $2"),
+            new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
+            new Feature("COMMENT ON ROLE", "COMMENT ON ROLE"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
 
     /** Patterns that must include the rejected token. */
@@ -58,6 +61,7 @@ final class UnsupportedFeatures {
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
             new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),
+            new Feature("(VALID UNTIL|CONNECTION LIMIT|IN ROLE|IN GROUP|GRANTED BY)", "$1"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("(SET|,) \\w+ \\[", "assignment to a subscript"),
             new Feature("ROWS FROM \\(", "ROWS FROM"),

@@ -38,7 +38,7 @@ public final class JdbcTypes {
             case TIME -> Types.TIME;
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
-            case UUID, INTERVAL, JSON, JSONB, ROW -> Types.OTHER;
+            case UUID, INTERVAL, JSON, JSONB, ROW, OID_ALIAS -> Types.OTHER;
             case UNKNOWN -> Types.NULL;
         };
     }
@@ -52,7 +52,7 @@ public final class JdbcTypes {
             case DECIMAL -> java.math.BigDecimal.class;
             case REAL -> Float.class;
             case DOUBLE_PRECISION -> Double.class;
-            case CHAR, VARCHAR, TEXT, INTERVAL, JSON, JSONB, ENUM, ROW -> String.class;
+            case CHAR, VARCHAR, TEXT, INTERVAL, JSON, JSONB, ENUM, ROW, OID_ALIAS -> String.class;
             case BYTEA -> byte[].class;
             case DATE -> java.sql.Date.class;
             case TIME -> java.sql.Time.class;
@@ -111,7 +111,7 @@ public final class JdbcTypes {
             case ARRAY -> precision(type.element());
             case REAL -> 24;
             case DOUBLE_PRECISION -> 53;
-            case CHAR, VARCHAR, TEXT, BYTEA, JSON, JSONB, ENUM, ROW ->
+            case CHAR, VARCHAR, TEXT, BYTEA, JSON, JSONB, ENUM, ROW, OID_ALIAS ->
                 type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_LENGTH : type.precision();
             case DATE -> DATE_CHARS;
             case TIME -> TIME_CHARS + fraction(type);

@@ -5,7 +5,7 @@
  */
 parser grammar TarnParser;
 
-import Names, Expressions, Queries, Dml, Ddl, Session, Snapshots;
+import Names, Expressions, Queries, Dml, Ddl, Users, Session, Snapshots;
 
 options {
     tokenVocab = TarnLexer;
@@ -41,6 +41,14 @@ statement
     | alterIndexOptions
     | reindex
     | createSchema
+    | createUser
+    | alterUser
+    | dropUser
+    | alterOwner
+    | reassignOwned
+    | dropOwned
+    | changePrivileges
+    | setRole
     | createExtension
     | truncate
     | lockTables

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -79,6 +80,12 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 constraints,
                 storageOptions(context.optionList()),
                 source.position(context));
+    }
+
+    /** Delegates statements that have no visitor method in this class to {@link UserBuilder}. */
+    @Override
+    public Statement visitChildren(RuleNode node) {
+        return node.accept(new UserBuilder(builders));
     }
 
     private void requireDefault(TarnParser.@Nullable TablespaceContext context) {
@@ -354,7 +361,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         return builders.names.qualified(context);
     }
 
-    private static ObjectType objectType(ParseTree word) {
+    static ObjectType objectType(ParseTree word) {
         return ObjectType.valueOf(keyword(word));
     }
 

@@ -154,6 +154,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         return new CreateSchema(
                 builders.names.identifier(context.identifier()),
                 context.ifNotExists() != null,
+                context.AUTHORIZATION() == null ? null : builders.names.identifier(context.getStop()),
                 source.position(context));
     }
 
@@ -256,7 +257,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         if (context.qualifiedName() != null) {
             return builders.names.qualified(context.qualifiedName());
         }
-        String name = context.ALL() != null ? "all" : context.ZONE() != null ? "timezone" : "transaction_isolation";
+        String name = switch (context.getStart().getType()) {
+            case TarnParser.ALL -> "all";
+            case TarnParser.TIME -> "timezone";
+            case TarnParser.SESSION -> "session_authorization";
+            default -> "transaction_isolation";
+        };
         return QualifiedName.of(new Identifier(name, context.ALL() != null, source.position(context)));
     }
 

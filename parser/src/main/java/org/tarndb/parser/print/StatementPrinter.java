@@ -13,13 +13,16 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
@@ -34,12 +37,15 @@ import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTag;
+import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.DropPublication;
 import org.tarndb.parser.ast.statement.DropTag;
+import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Insert;
@@ -54,6 +60,7 @@ import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
@@ -75,6 +82,7 @@ import org.tarndb.parser.ast.statement.StatementVisitor;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.UserOptions;
 import org.tarndb.parser.ast.statement.WithStatement;
 
 /** Printer for all statements other than queries. */
@@ -364,9 +372,70 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitCreateSchema(CreateSchema node) {
-        return out.add("CREATE SCHEMA ")
-                .addIf(node.ifNotExists(), "IF NOT EXISTS ")
-                .name(node.name());
+        out.add("CREATE SCHEMA ").addIf(node.ifNotExists(), "IF NOT EXISTS ").name(node.name());
+        return node.owner() == null ? out : out.add(" AUTHORIZATION ").name(node.owner());
+    }
+
+    @Override
+    public SqlBuffer visitCreateUser(CreateUser node) {
+        out.add("CREATE ROLE ").name(node.name());
+        return userOptions(node.options());
+    }
+
+    @Override
+    public SqlBuffer visitAlterUser(AlterUser node) {
+        out.add("ALTER ROLE ").name(node.name());
+        return node.newName() == null
+                ? userOptions(node.options())
+                : out.add(" RENAME TO ").name(node.newName());
+    }
+
+    private SqlBuffer userOptions(UserOptions options) {
+        if (options.superuser() != null) {
+            out.add(options.superuser() ? " SUPERUSER" : " NOSUPERUSER");
+        }
+        if (options.login() != null) {
+            out.add(options.login() ? " LOGIN" : " NOLOGIN");
+        }
+        return options.password() == null ? out : out.add(" PASSWORD ").string(options.password());
+    }
+
+    @Override
+    public SqlBuffer visitDropUser(DropUser node) {
+        return out.add("DROP ROLE ").addIf(node.ifExists(), "IF EXISTS ").list(node.names(), out::name);
+    }
+
+    @Override
+    public SqlBuffer visitAlterOwner(AlterOwner node) {
+        return out.add("ALTER " + node.type() + " ")
+                .addIf(node.ifExists(), "IF EXISTS ")
+                .name(node.name())
+                .add(" OWNER TO ")
+                .name(node.owner());
+    }
+
+    @Override
+    public SqlBuffer visitReassignOwned(ReassignOwned node) {
+        return out.clause("REASSIGN OWNED BY ", node.users(), out::name)
+                .add(" TO ")
+                .name(node.owner());
+    }
+
+    @Override
+    public SqlBuffer visitDropOwned(DropOwned node) {
+        return behavior(out.clause("DROP OWNED BY ", node.users(), out::name), node.behavior());
+    }
+
+    @Override
+    public SqlBuffer visitChangePrivileges(ChangePrivileges node) {
+        out.add(node.revoke() ? "REVOKE " : "GRANT ")
+                .addIf(node.revoke() && node.grantOption(), "GRANT OPTION FOR ")
+                .addIf(node.privileges().isEmpty(), "ALL")
+                .list(node.privileges(), out::name)
+                .clause(" ON " + node.target().name().replace('_', ' ') + " ", node.names(), out::name)
+                .clause(node.revoke() ? " FROM " : " TO ", node.grantees(), out::name)
+                .addIf(!node.revoke() && node.grantOption(), " WITH GRANT OPTION");
+        return behavior(out, node.behavior());
     }
 
     @Override

@@ -44,6 +44,7 @@ public final class BindContext {
     private final boolean allowsParameters;
     private final Cancellation cancellation;
     private final Coercer coercer;
+    private final PrivilegeCollector privileges;
     private NameResolver names;
     private References references = new References();
     private int depth;
@@ -53,6 +54,16 @@ public final class BindContext {
 
     /** Creates a context. {@code parameters} is null if parameters are not allowed. */
     public BindContext(NameResolver names, @Nullable ParameterTypes parameters, Cancellation cancellation) {
+        this(names, parameters, cancellation, new PrivilegeCollector());
+    }
+
+    /** Creates a context that reports the privileges that the statement requires. */
+    public BindContext(
+            NameResolver names,
+            @Nullable ParameterTypes parameters,
+            Cancellation cancellation,
+            PrivilegeCollector privileges) {
+        this.privileges = privileges;
         this.names = names;
         this.allowsParameters = parameters != null;
         this.parameters = parameters == null ? new ParameterTypes(List.of()) : parameters;
@@ -75,6 +86,10 @@ public final class BindContext {
 
     public References references() {
         return references;
+    }
+
+    public PrivilegeCollector privileges() {
+        return privileges;
     }
 
     public Coercer coercer() {

@@ -22,6 +22,7 @@ import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -57,6 +58,7 @@ public final class LockClauses {
             boolean exclusive = locks.stream().anyMatch(lock -> lock.strength() == LockClause.Strength.UPDATE);
             Expression seconds = strictest.waitSeconds();
             TableDef table = table(relation, strictest);
+            context.privileges().add(table, Privilege.UPDATE);
             targets.add(new LockRows.Target(
                     Objects.requireNonNull(relation.name()),
                     table,

@@ -64,7 +64,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (!name.isSimple()) {
             return new TableName(schemaOf(name), last);
         }
-        List<String> schemas = path.lookupOrder();
+        List<String> schemas = path.lookupOrder(catalog);
         for (String schema : schemas) {
             TableName candidate = new TableName(schema, last);
             if (exists.test(candidate)) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The connection properties that Tarn recognizes. */
 public enum ConnectionProperty {
     USER("user", false, "", "User name reported in metadata; not authenticated"),
-    PASSWORD("password", false, "", "Ignored; Tarn has no authentication"),
+    PASSWORD("password", false, "", "Ignored; embedded connections are trusted"),
     SCHEMA("schema", false, "public", "Schema for unqualified names"),
     ISOLATION(
             "isolation",

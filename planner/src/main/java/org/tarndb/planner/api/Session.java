@@ -72,6 +72,19 @@ public interface Session extends AutoCloseable {
      */
     void stop();
 
+    /** Returns the verifier of a user's password, or null if there is no such user or password. Thread-safe. */
+    @Nullable
+    ScramVerifier passwordVerifier(String user);
+
+    /**
+     * Restricts a new session to the privileges of a user whom the caller has authenticated. This cannot be undone.
+     * Without this call, a session is trusted and acts as the built-in administrator.
+     *
+     * @throws org.tarndb.storage.error.TarnException INVALID_AUTHORIZATION if the user does not exist or may not log in;
+     *     INSUFFICIENT_PRIVILEGE if the user lacks CONNECT. The caller must then close the session.
+     */
+    void logIn(String user);
+
     boolean autoCommit();
 
     /** Sets the auto-commit mode. Changing the mode commits the open transaction, as in JDBC. */

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.rel.RelNode;
@@ -22,6 +23,7 @@ import org.tarndb.parser.ast.query.TableReferenceVisitor;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
@@ -98,6 +100,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     environment);
         }
         SchemaObject relation = names.requireRelation(node.name());
+        PrivilegeCollector privileges = environment.context().privileges();
+        privileges.addScan(node, Objects.requireNonNull(names.find(node.name())));
         if (relation instanceof TableDef table) {
             return new FromItem(compilation.scan(new CatalogTable(table, version)), RowScope.of(node, table), false);
         }
@@ -105,7 +109,11 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             throw StatementErrors.unsupported("AS OF on a view", node);
         }
         return FromItem.of(
-                expand((ViewDef) relation), alias, node.alias() == null ? name.schema() : null, node, environment);
+                privileges.inView(relation, () -> expand((ViewDef) relation)),
+                alias,
+                node.alias() == null ? name.schema() : null,
+                node,
+                environment);
     }
 
     private AnalyzedQuery systemView(VirtualTable view, TableName name) {

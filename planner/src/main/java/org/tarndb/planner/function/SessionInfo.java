@@ -9,6 +9,10 @@ public record SessionInfo(String user, SearchPath searchPath, String catalog, Zo
         return new SessionInfo(user, newPath, catalog, zone, services);
     }
 
+    public SessionInfo withUser(String name) {
+        return new SessionInfo(name, searchPath.withUser(name), catalog, zone, services);
+    }
+
     public SessionInfo withZone(ZoneId newZone) {
         return new SessionInfo(user, searchPath, catalog, newZone, services);
     }

@@ -3,6 +3,9 @@ package org.tarndb.planner.function;
 import java.time.Instant;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -46,6 +49,16 @@ public interface SessionServices {
 
     default SessionCatalog catalog() {
         throw noSession();
+    }
+
+    /** Returns the current privileges of the session's current user. */
+    default Authorizer authorizer() {
+        return new Authorizer(Catalog.empty(), UserDef.BUILT_IN.id());
+    }
+
+    /** Returns the user that is current when SET ROLE is not in effect. */
+    default UserDef sessionUser() {
+        return UserDef.BUILT_IN;
     }
 
     default SessionLocks locks() {

@@ -109,8 +109,13 @@ final class SystemFunctions implements FunctionLibrary {
 
     private static void session(Declarations d) {
         d.scalar(
-                        "current_user session_user current_role user() -> text",
-                        "User name.",
+                        "session_user() -> text",
+                        "User name, regardless of `SET ROLE`.",
+                        a -> services(a).sessionUser().name())
+                .stable();
+        d.scalar(
+                        "current_user current_role user() -> text",
+                        "Name of the user whose privileges apply.",
                         a -> a.context().session().user())
                 .stable();
 

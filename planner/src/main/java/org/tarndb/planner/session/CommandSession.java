@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
@@ -28,12 +29,12 @@ import org.tarndb.txn.view.ReadView;
 final class CommandSession implements SessionControl {
 
     private final DefaultSession session;
-    private final String sql;
+    private final ParsedStatement parsed;
     private final StatementContext context;
 
-    CommandSession(DefaultSession session, String sql, StatementContext context) {
+    CommandSession(DefaultSession session, ParsedStatement parsed, StatementContext context) {
         this.session = session;
-        this.sql = sql;
+        this.parsed = parsed;
         this.context = context;
     }
 
@@ -79,7 +80,13 @@ final class CommandSession implements SessionControl {
 
     @Override
     public ReadView view() {
-        return session.view();
+        return authorized(session.view());
+    }
+
+    /** Authorizes the command again, because its names may denote other objects in each catalog that it reads. */
+    private ReadView authorized(ReadView view) {
+        session.identity().authorize(parsed.statement(), view);
+        return view;
     }
 
     @Override
@@ -89,7 +96,8 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void write(Consumer<StatementScope> body) {
-        session.run(sql, context.cancellation(), scope -> {
+        session.run(Passwords.redact(parsed.sql()), context.cancellation(), scope -> {
+            authorized(scope.view());
             body.accept(scope);
             return true;
         });

@@ -13,12 +13,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
@@ -35,6 +37,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -55,6 +58,7 @@ public final class DefaultSession implements Session {
     private final SqlEngine engine;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
+    private final SessionIdentity identity = new SessionIdentity(this);
     private final List<String> startupWarnings;
     private final Runnable onClose;
     private final ExternalAccess access;
@@ -122,7 +126,8 @@ public final class DefaultSession implements Session {
             return new DefaultPreparedSql(
                     this,
                     parsed,
-                    PlannedStatement.of(UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of()));
+                    PlannedStatement.of(
+                            UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of(), RequiredPrivileges.NONE));
         } finally {
             context.close();
         }
@@ -163,7 +168,7 @@ public final class DefaultSession implements Session {
                     : executeTimed(prepared, parameters, cancellation, limitNanos);
         } catch (TarnException e) {
             transaction.afterError(e);
-            throw e;
+            throw identity.redact(e, prepared);
         }
     }
 
@@ -310,7 +315,7 @@ public final class DefaultSession implements Session {
 
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
         CommandPlan plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
-        return plan.execute(new CommandSession(this, prepared.sql(), context));
+        return plan.execute(new CommandSession(this, prepared.parsed(), context));
     }
 
     /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
@@ -363,17 +368,36 @@ public final class DefaultSession implements Session {
             planned = engine.plan(prepared.parsed(), view, context);
             prepared.setPlanned(planned);
         }
+        identity.authorize(prepared.parsed().statement(), view);
+        identity.authorize(planned.privileges());
         return planned.executable();
     }
 
     private StatementContext context(Parameters parameters, Cancellation cancellation) {
         return new StatementContext(
-                engine.database(),
-                settings.info(),
-                parameters,
-                cancellation,
-                warnings,
-                readOnly() ? readOnlyAccess : access);
+                engine.database(), settings.info(), parameters, cancellation, warnings, externalAccess());
+    }
+
+    private ExternalAccess externalAccess() {
+        if (!identity.isAdministrator()) {
+            return ExternalAccess.NONE;
+        }
+        return readOnly() ? readOnlyAccess : access;
+    }
+
+    @Override
+    public @Nullable ScramVerifier passwordVerifier(String name) {
+        UserDef user = engine.database().confirmedVersion().catalog().access().user(name);
+        return user == null || user.verifier() == null ? null : ScramVerifier.parse(user.verifier());
+    }
+
+    @Override
+    public void logIn(String user) {
+        identity.logIn(user);
+    }
+
+    SessionIdentity identity() {
+        return identity;
     }
 
     private DefaultPreparedSql requireOwned(PreparedSql statement) {
@@ -463,6 +487,8 @@ public final class DefaultSession implements Session {
         try {
             commit.run();
             committed = true;
+        } catch (TarnException e) {
+            throw identity.redact(e, null);
         } finally {
             settings.endTransaction(committed);
         }

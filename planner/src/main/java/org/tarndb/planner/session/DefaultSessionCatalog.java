@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -7,10 +8,13 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -87,6 +91,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public long nextValue(String name, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "nextval");
+        authorizeNextValue(sequence);
         long value = counters().next(sequence, cancellation);
         currentValues.put(sequence.id(), value);
         lastSequenceId = sequence.id();
@@ -96,6 +101,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public long currentValue(@Nullable String name) {
         SchemaObject sequence = name == null ? catalog().object(lastSequenceId) : sequence(name);
+        if (sequence != null) {
+            authorize(sequence, Privilege.USAGE, Privilege.SELECT);
+        }
         Long value = sequence == null ? null : currentValues.get(sequence.id());
         if (value == null) {
             throw new TarnException(
@@ -108,16 +116,43 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public SequencePosition position(String name) {
-        return counters().position(sequence(name));
+        SequenceDef sequence = sequence(name);
+        authorize(sequence, Privilege.SELECT);
+        return counters().position(sequence);
     }
 
     @Override
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval");
+        authorize(sequence, Privilege.UPDATE);
         counters().set(sequence, position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }
+    }
+
+    /** Lets the writers of a table use its identity columns without a privilege on their sequences. */
+    private void authorizeNextValue(SequenceDef sequence) {
+        if (session.identity().isAdministrator()) {
+            return;
+        }
+        Authorizer user = session.identity().authorizer();
+        TableDef table = sequence.owner() == null
+                ? null
+                : user.catalog().table(sequence.owner().id());
+        if (table == null
+                || !sequence.isIdentityIn(user.catalog())
+                || !(user.has(table, Privilege.INSERT) || user.has(table, Privilege.UPDATE))) {
+            authorize(sequence, Privilege.USAGE, Privilege.UPDATE);
+        }
+    }
+
+    private void authorize(SchemaObject sequence, Privilege... alternatives) {
+        Authorizer user = session.identity().authorizer();
+        if (Arrays.stream(alternatives).noneMatch(privilege -> user.has(sequence, privilege))) {
+            throw Authorizer.denied(sequence);
+        }
+        user.requireOnSchema(sequence.name().schema(), Privilege.USAGE);
     }
 
     private SequenceDef writable(String name, String function) {

@@ -6,6 +6,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,6 +29,16 @@ final class FunctionServices implements SessionServices {
     @Override
     public SessionCatalog catalog() {
         return catalog;
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        return session.identity().authorizer();
+    }
+
+    @Override
+    public UserDef sessionUser() {
+        return session.identity().sessionUser();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.AsOf;
@@ -38,6 +39,7 @@ record PlannedStatement(
         Map<Integer, SqlType> parameterTargets,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
+        RequiredPrivileges privileges,
         List<SnapshotScan> snapshotScans,
         List<SnapshotSource> snapshotSources) {
     /** A statement is replanned when a table grows or shrinks by this factor. */
@@ -49,13 +51,14 @@ record PlannedStatement(
             StatementPlan plan,
             Map<Integer, SqlType> parameterTargets,
             ReadView view,
-            List<SnapshotSource> snapshotSources) {
+            List<SnapshotSource> snapshotSources, RequiredPrivileges privileges) {
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,
                 Map.copyOf(parameterTargets),
                 new ArrayList<>(1),
                 new ArrayList<>(0),
+privileges,
                 new ArrayList<>(0),
                 snapshotSources);
         planned.collectAssumptions(plan.operators(), view);

@@ -74,7 +74,24 @@ final class SessionSettings {
                 text -> slowStatementNanos =
                         text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text));
         defineTransactionParameters(session.transaction());
+        defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
+    }
+
+    private void defineIdentityParameters(SessionIdentity identity) {
+        define("role", SessionIdentity.NONE, identity::role, identity::setRole);
+        define(
+                "session_authorization",
+                SessionIdentity.NONE,
+                () -> identity.sessionUser().name(),
+                identity::setSessionUser);
+        define("is_superuser", "", () -> onOff(identity.isAdministrator()), text -> {
+            throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"is_superuser\" cannot be changed");
+        });
+    }
+
+    void setCurrentUser(String name) {
+        info = info.withUser(name);
     }
 
     private void defineTransactionParameters(SessionTransaction transaction) {
@@ -196,6 +213,7 @@ final class SessionSettings {
         if (name.equals("all") && value == null) {
             names().stream()
                     .filter(other -> !isTransactionMode(other) && !other.startsWith("server_"))
+                    .filter(other -> !other.matches("role|session_authorization|is_superuser"))
                     .forEach(other -> setInTransaction(other, null, false));
             return;
         }
@@ -248,7 +266,7 @@ final class SessionSettings {
         if (schemas == null) {
             throw invalidValue("search_path", text);
         }
-        info = info.withSearchPath(new SearchPath(schemas, info.searchPath().temporarySchema()));
+        info = info.withSearchPath(info.searchPath().withSchemas(schemas));
     }
 
     /** Returns the name of the session's temporary schema, adding it to the search path on first use. */
@@ -256,7 +274,7 @@ final class SessionSettings {
         String name = info.searchPath().temporarySchema();
         if (name == null) {
             name = session.engine().database().newTemporarySchemaName();
-            info = info.withSearchPath(new SearchPath(info.searchPath().schemas(), name));
+            info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
         }
         return name;
     }

@@ -7,9 +7,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -112,7 +114,7 @@ public final class SqlEngine implements AutoCloseable {
         try {
             return cache.add(new ParsedStatement(sql, searchPath, parser.parse(sql, cancellation::throwIfCancelled)));
         } catch (ParseException e) {
-            throw StatementErrors.from(e);
+            throw ErrorRedaction.withoutPassword(StatementErrors.from(e), sql);
         }
     }
 
@@ -130,11 +132,13 @@ public final class SqlEngine implements AutoCloseable {
             return planned;
         }
         try {
+            PrivilegeCollector privileges = new PrivilegeCollector();
             planned = PlannedStatement.of(
-                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context),
+                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context, privileges),
                     context.parameterTargets(),
                     view,
-                    context.snapshotSources());
+                    context.snapshotSources(),
+                    privileges.result());
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")

@@ -14,6 +14,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
@@ -68,9 +69,10 @@ final class StatementPlanner {
             SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            StatementContext execution) {
+            StatementContext execution,
+            PrivilegeCollector privileges) {
         if (statement instanceof Explain node) {
-            StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution);
+            StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution, privileges);
             return new ExplainPlan(
                     node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
         }
@@ -90,31 +92,41 @@ final class StatementPlanner {
         if (statement instanceof Copy node) {
             return CopyPlanner.plan(
                     node,
-                    queryPlanner(searchPath, view, parameterTypes, execution).context(),
-                    query -> plan(query, searchPath, view, parameterTypes, execution));
+                    queryPlanner(searchPath, view, parameterTypes, execution, privileges)
+                            .context(),
+                    query -> plan(query, searchPath, view, parameterTypes, execution, privileges));
         }
         if (statement instanceof RenameEnumValue node) {
             return EnumCommands.planRename(
-                    node, (current, context) -> queryPlanner(searchPath, current, List.of(), context));
+                    node,
+                    (current, context) ->
+                            queryPlanner(searchPath, current, List.of(), context, new PrivilegeCollector()));
         }
         if (statement instanceof CreateView node) {
             return new CreateViewPlan(
-                    node, (current, context) -> queryPlanner(searchPath, current, List.of(), context));
+                    node,
+                    (current, context) ->
+                            queryPlanner(searchPath, current, List.of(), context, new PrivilegeCollector()));
         }
         if (statement instanceof CreateTableAs node) {
-            return planCreateTableAs(node, searchPath, view, parameterTypes, execution);
+            return planCreateTableAs(node, searchPath, view, parameterTypes, execution, privileges);
         }
 
-        QueryPlanner planner = queryPlanner(searchPath, view, parameterTypes, execution);
+        QueryPlanner planner = queryPlanner(searchPath, view, parameterTypes, execution, privileges);
         return statement instanceof Query query ? planQuery(query, planner) : DmlPlanner.plan(statement, planner);
     }
 
     private QueryPlanner queryPlanner(
-            SearchPath searchPath, ReadView view, List<@Nullable SqlType> parameterTypes, StatementContext execution) {
+            SearchPath searchPath,
+            ReadView view,
+            List<@Nullable SqlType> parameterTypes,
+            StatementContext execution,
+            PrivilegeCollector privileges) {
         BindContext context = new BindContext(
                 new NameResolver(view.catalog(), searchPath),
                 new ParameterTypes(parameterTypes, execution.parameterTargets()),
-                execution.cancellation());
+                execution.cancellation(),
+                privileges);
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(context, new PlanContext(view, execution, systemViews(), AccessPaths.ALL)),
@@ -146,13 +158,18 @@ final class StatementPlanner {
             SearchPath searchPath,
             ReadView view,
             List<@Nullable SqlType> parameterTypes,
-            StatementContext execution) {
+            StatementContext execution,
+            PrivilegeCollector privileges) {
         Query query = node.query();
-        StatementPlan source = plan(query, searchPath, view, parameterTypes, execution);
+        StatementPlan source = plan(query, searchPath, view, parameterTypes, execution, privileges);
         if (source instanceof LockingPlan) {
             throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", query);
         }
-        return new CreateTableAsPlan(node, source.parameterTypes(), (currentView, context) ->
-                (QueryPlan) plan(query, searchPath, currentView, parameterTypes, context));
+        return new CreateTableAsPlan(node, source.parameterTypes(), (currentView, context) -> {
+            PrivilegeCollector current = new PrivilegeCollector();
+            StatementPlan plan = plan(query, searchPath, currentView, parameterTypes, context, current);
+            current.result().check(context.session().services().authorizer());
+            return (QueryPlan) plan;
+        });
     }
 }

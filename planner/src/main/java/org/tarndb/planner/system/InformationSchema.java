@@ -14,11 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -58,6 +60,8 @@ public final class InformationSchema {
         addIndexColumnsView();
         new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
         addDatabaseView(database);
+        tables.replaceAll((name, view) ->
+                name.startsWith("tarn_") && !name.equals("tarn_index_builds") ? view.forAdministrators() : view);
     }
 
     public Map<String, VirtualTable> byName() {
@@ -93,12 +97,17 @@ public final class InformationSchema {
         return context.view().catalog();
     }
 
-    /** Returns the objects of one class, without the temporary objects of other sessions. */
+    /** Returns the objects of one class, if the user owns them or has a privilege on them. */
     static <T extends SchemaObject> List<T> objects(ExecutionContext context, Class<T> type) {
         return catalog(context).objects(type).stream()
                 .filter(object ->
                         context.session().searchPath().canAccess(object.name().schema()))
+                .filter(object -> authorizer(context).canSee(ObjectAddress.of(object)))
                 .toList();
+    }
+
+    static Authorizer authorizer(ExecutionContext context) {
+        return context.session().services().authorizer();
     }
 
     private static String database(ExecutionContext context) {

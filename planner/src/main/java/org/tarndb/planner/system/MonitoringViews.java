@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
@@ -227,7 +228,10 @@ final class MonitoringViews {
         return new VirtualTable("tarn_index_builds", columns, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
-                database.builds().statuses().forEach(status -> rows.add(indexBuildRow(status)));
+                database.builds().statuses().stream()
+                        .filter(status ->
+                                InformationSchema.authorizer(context).owns(ObjectAddress.table(status.tableId())))
+                        .forEach(status -> rows.add(indexBuildRow(status)));
             }
             return rows;
         });

@@ -46,6 +46,7 @@ public final class Catalog {
     private final SortedMap<String, String> properties;
     private final SortedMap<String, PublicationDef> publications;
     private final Map<ObjectAddress, String> comments;
+    private final AccessControl access;
 
     Catalog(
             SortedSet<String> schemas,
@@ -53,7 +54,8 @@ public final class Catalog {
             long lastObjectId,
             SortedMap<String, String> properties,
             SortedMap<String, PublicationDef> publications,
-            Map<ObjectAddress, String> comments) {
+            Map<ObjectAddress, String> comments,
+            AccessControl access) {
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = Collections.unmodifiableSortedSet(schemas);
@@ -73,6 +75,7 @@ public final class Catalog {
         }
         this.comments = new LinkedHashMap<>(comments);
         this.comments.keySet().removeIf(address -> !address.existsIn(this));
+        this.access = access.retaining(address -> address.existsIn(this));
     }
 
     /** Returns whether a schema is built in. Such schemas are not among {@link #schemas()}. */
@@ -121,7 +124,8 @@ public final class Catalog {
                 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                Map.of());
+                Map.of(),
+                AccessControl.INITIAL);
     }
 
     public SortedSet<String> schemas() {
@@ -181,12 +185,28 @@ public final class Catalog {
     public Catalog withComment(ObjectAddress address, @Nullable String text) {
         Map<ObjectAddress, String> changed = new LinkedHashMap<>(comments);
         changed.compute(address, (key, old) -> text);
-        return new Catalog(schemas, objectsById, lastObjectId, properties, publications, changed);
+        return new Catalog(schemas, objectsById, lastObjectId, properties, publications, changed, access);
     }
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
     public boolean isNameInUse(TableName name) {
         return objectsByName.containsKey(name) || keyNames.contains(name);
+    }
+
+    /** Returns the users, owners and privileges. */
+    public AccessControl access() {
+        return access;
+    }
+
+    public Catalog withAccess(AccessControl changed) {
+        return new Catalog(
+                schemas,
+                objectsById,
+                Math.max(lastObjectId, changed.highestUserId()),
+                properties,
+                publications,
+                comments,
+                changed);
     }
 
     public boolean hasTemporarySchemas() {
@@ -231,7 +251,7 @@ public final class Catalog {
         } else {
             changed.put(name, value);
         }
-        return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments);
+        return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments, access);
     }
 
     /** Returns the publications by name. */
@@ -244,25 +264,25 @@ public final class Catalog {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
         return new Catalog(
-                schemas, objectsById, Math.max(lastObjectId, publication.id()), properties, changed, comments);
+                schemas, objectsById, Math.max(lastObjectId, publication.id()), properties, changed, comments, access);
     }
 
     public Catalog withoutPublication(String name) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.remove(name);
-        return new Catalog(schemas, objectsById, lastObjectId, properties, changed, comments);
+        return new Catalog(schemas, objectsById, lastObjectId, properties, changed, comments, access);
     }
 
     public Catalog withSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.add(schema);
-        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments);
+        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments, access);
     }
 
     public Catalog withoutSchema(String schema) {
         SortedSet<String> changed = new TreeSet<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments);
+        return new Catalog(changed, objectsById, lastObjectId, properties, publications, comments, access);
     }
 
     /** Returns a copy with the table added, replacing any with the same ID. */
@@ -292,13 +312,14 @@ public final class Catalog {
             objects(TypeDef.class)
                     .forEach(type -> changed.computeIfPresent(object.id(), (id, old) -> type.applyTo(old)));
         }
-        return new Catalog(schemas, changed, Math.max(lastObjectId, highestId), properties, publications, comments);
+        return new Catalog(
+                schemas, changed, Math.max(lastObjectId, highestId), properties, publications, comments, access);
     }
 
     public Catalog withoutObject(long id) {
         Map<Long, SchemaObject> changed = new LinkedHashMap<>(objectsById);
         changed.remove(id);
-        return new Catalog(schemas, changed, lastObjectId, properties, publications, comments);
+        return new Catalog(schemas, changed, lastObjectId, properties, publications, comments, access);
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */

@@ -21,7 +21,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /** Serialization of catalog objects for checkpoints and journal records. See docs/internals/file-format.md. */
 public final class CatalogCodec {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     private CatalogCodec() {}
 
@@ -38,6 +38,7 @@ public final class CatalogCodec {
         writer.putVarint(catalog.comments().size());
         catalog.comments()
                 .forEach((address, text) -> writeAddress(writer, address).putString(text));
+        catalog.access().write(writer);
         return writer.toBytes();
     }
 
@@ -66,8 +67,9 @@ public final class CatalogCodec {
         for (int i = reader.getCount(); i > 0; i--) {
             comments.put(readAddress(reader), reader.getString());
         }
+        AccessControl access = AccessControl.read(reader);
         reader.requireEnd();
-        return new Catalog(schemas, objects, lastObjectId, properties, publications, comments);
+        return new Catalog(schemas, objects, lastObjectId, properties, publications, comments, access);
     }
 
     public static void writeObject(ByteWriter writer, SchemaObject object) {
@@ -156,7 +158,7 @@ public final class CatalogCodec {
         return new ObjectAddress(readConstant(reader, ObjectKind.values()), reader.getVarint(), reader.getString());
     }
 
-    private static <E extends Enum<E>> E readConstant(ByteReader reader, E[] constants) {
+    static <E extends Enum<E>> E readConstant(ByteReader reader, E[] constants) {
         int ordinal = reader.getByte();
         if (ordinal >= constants.length) {
             throw reader.corruptionError(
@@ -201,7 +203,7 @@ public final class CatalogCodec {
         }
     }
 
-    private static <T> List<T> readList(ByteReader reader, Function<ByteReader, T> element) {
+    static <T> List<T> readList(ByteReader reader, Function<ByteReader, T> element) {
         List<T> list = new ArrayList<>();
         for (int i = reader.getCount(); i > 0; i--) {
             list.add(element.apply(reader));

@@ -7,8 +7,14 @@ package org.tarndb.storage.catalog;
  * @param name the name of a schema, column, constraint or index; otherwise empty
  */
 public record ObjectAddress(ObjectKind kind, long id, String name) {
+    public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, Catalog.SQL_NAME);
+
     public static ObjectAddress of(SchemaObject object) {
         return new ObjectAddress(object.kind(), object.id(), "");
+    }
+
+    public static ObjectAddress table(long id) {
+        return new ObjectAddress(ObjectKind.TABLE, id, "");
     }
 
     public static ObjectAddress schema(String name) {
@@ -31,9 +37,16 @@ public record ObjectAddress(ObjectKind kind, long id, String name) {
         return new ObjectAddress(kind, id, newName);
     }
 
+    /** Returns the kind and the unqualified name for messages, such as {@code table orders}. */
+    public String describe(Catalog catalog) {
+        SchemaObject object = name.isEmpty() ? catalog.object(id) : null;
+        return kind.label() + " " + (object == null ? name : object.name().name());
+    }
+
     public boolean existsIn(Catalog catalog) {
         SchemaObject object = catalog.object(id);
         return switch (kind) {
+            case DATABASE -> true;
             case SCHEMA -> catalog.schemas().contains(name);
             case TABLE, VIEW, SEQUENCE, TYPE -> object != null;
             case COLUMN -> object != null && object.ordinalOf(name) >= 0;

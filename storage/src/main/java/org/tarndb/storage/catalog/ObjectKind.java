@@ -11,7 +11,8 @@ public enum ObjectKind {
     TYPE,
     INDEX,
     COLUMN,
-    CONSTRAINT;
+    CONSTRAINT,
+    DATABASE;
 
     /** Returns the lower-case name for messages. */
     public String label() {

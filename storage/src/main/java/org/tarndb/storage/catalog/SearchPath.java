@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schemas the entries of {@code search_path}, which need not exist
  * @param temporarySchema the session's temporary schema, or null if the session has never created one
+ * @param user the name of the current user
  */
-public record SearchPath(List<String> schemas, @Nullable String temporarySchema) {
+public record SearchPath(List<String> schemas, @Nullable String temporarySchema, String user) {
     /** The entry that stands for the schema named after the user. */
     public static final String USER_ALIAS = "$user";
     /** The name by which a session refers to its own temporary schema. */
@@ -20,6 +21,23 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema)
 
     public SearchPath {
         schemas = List.copyOf(schemas);
+    }
+
+    /** Creates a path for the built-in administrator. */
+    public SearchPath(List<String> schemas, @Nullable String temporarySchema) {
+        this(schemas, temporarySchema, UserDef.BUILT_IN.name());
+    }
+
+    public SearchPath withSchemas(List<String> changed) {
+        return new SearchPath(changed, temporarySchema, user);
+    }
+
+    public SearchPath withTemporarySchema(String changed) {
+        return new SearchPath(schemas, changed, user);
+    }
+
+    public SearchPath withUser(String changed) {
+        return new SearchPath(schemas, temporarySchema, changed);
     }
 
     public static SearchPath of(String... schemas) {
@@ -35,27 +53,40 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema)
         return !isTemporary(schema) || schema.equals(temporarySchema);
     }
 
-    /** Replaces {@link #TEMPORARY_ALIAS} with the actual schema name. */
+    /** Replaces {@link #USER_ALIAS} and {@link #TEMPORARY_ALIAS} with the actual schema names. */
     public String expand(String schema) {
+        if (schema.equals(USER_ALIAS)) {
+            return user;
+        }
         return temporarySchema != null && schema.equals(TEMPORARY_ALIAS) ? temporarySchema : schema;
     }
 
     /** Returns the schemas to search. The temporary schema comes first unless the path lists it. */
-    public List<String> lookupOrder() {
+    public List<String> lookupOrder(Catalog catalog) {
         List<String> order = new ArrayList<>();
         if (temporarySchema != null && !schemas.contains(TEMPORARY_ALIAS)) {
             order.add(temporarySchema);
         }
-        schemas.stream().map(this::expand).filter(this::canAccess).forEach(order::add);
+        schemas.stream()
+                .map(this::expand)
+                .filter(schema -> isUsable(schema, catalog))
+                .forEach(order::add);
         return order;
+    }
+
+    /** Returns whether a schema exists and the user may use it. As in PostgreSQL, the search skips any other. */
+    private boolean isUsable(String schema, Catalog catalog) {
+        UserDef current = catalog.access().user(user);
+        return canAccess(schema)
+                && (catalog.schemas().contains(schema) || Catalog.isSystemSchema(schema))
+                && (current == null || new Authorizer(catalog, current.id()).hasOnSchema(schema, Privilege.USAGE));
     }
 
     /** Returns the first listed schema that exists, in which new objects are created, or null. */
     public @Nullable String currentSchema(Catalog catalog) {
         return schemas.stream()
                 .map(this::expand)
-                .filter(schema ->
-                        canAccess(schema) && (catalog.schemas().contains(schema) || Catalog.isSystemSchema(schema)))
+                .filter(schema -> isUsable(schema, catalog))
                 .findFirst()
                 .orElse(null);
     }

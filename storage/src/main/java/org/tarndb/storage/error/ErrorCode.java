@@ -39,8 +39,11 @@ public enum ErrorCode {
     INVALID_RECURSION(1084, "42P19", false),
     INDETERMINATE_DATATYPE(1085, "42P18", false),
     INVALID_OFFSET(1086, "2201X", false),
-    /** The external-access policy denies a location or a store. */
+    /** The user lacks a privilege, or the external-access policy denies a location or a store. */
     INSUFFICIENT_PRIVILEGE(1090, "42501", false),
+    INVALID_GRANT_OPERATION(1091, "0LP01", false),
+    INVALID_AUTHORIZATION(1092, "28000", false),
+    UNDEFINED_DATABASE(1093, "3D000", false),
     UNDEFINED_PARAMETER(1070, "42P02", false),
     STATEMENT_TOO_COMPLEX(1071, "54001", false),
 

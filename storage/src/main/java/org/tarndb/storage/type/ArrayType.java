@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A one-dimensional array type whose subscripts start at 1. */
+/** A one-dimensional array type. Subscripts start at 1, except in the vectors of the system catalogs. */
 final class ArrayType extends NestedType {
     /** A quoted or an unquoted element. Possessive quantifiers keep the matcher from recursing. */
     private static final Pattern ELEMENT = Pattern.compile(
@@ -23,12 +23,28 @@ final class ArrayType extends NestedType {
 
     private final SqlType element;
 
+    private final boolean isVector;
+
     ArrayType(SqlType element) {
+        this(element, false);
+    }
+
+    private ArrayType(SqlType element, boolean isVector) {
         super(TypeKind.ARRAY);
+        this.isVector = isVector;
         if (element.kind() == TypeKind.ARRAY) {
             throw multidimensional();
         }
         this.element = element;
+    }
+
+    static SqlType vector(SqlType element) {
+        return new ArrayType(element, true);
+    }
+
+    @Override
+    public int lowerBound() {
+        return isVector ? 0 : 1;
     }
 
     @Override
@@ -48,7 +64,7 @@ final class ArrayType extends NestedType {
 
     @Override
     Object identity() {
-        return element;
+        return isVector ? List.of(element) : element;
     }
 
     @Override
@@ -91,7 +107,7 @@ final class ArrayType extends NestedType {
 
     @Override
     public String format(Object value, ZoneId zone) {
-        StringJoiner text = new StringJoiner(",", "{", "}");
+        StringJoiner text = isVector ? new StringJoiner(" ") : new StringJoiner(",", "{", "}");
         for (Object item : elements(value)) {
             text.add(item == null ? "NULL" : quote(element.format(item, zone)));
         }
@@ -116,12 +132,12 @@ final class ArrayType extends NestedType {
 
     @Override
     public String shortName() {
-        return "_" + element.shortName();
+        return isVector ? toString() : "_" + element.shortName();
     }
 
     @Override
     public String toString() {
-        return element + "[]";
+        return isVector ? element.shortName() + "vector" : element + "[]";
     }
 
     private static TarnException malformed(String text) {

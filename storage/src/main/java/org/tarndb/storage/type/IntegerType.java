@@ -26,7 +26,10 @@ final class IntegerType extends LongType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return from.kind().isNumeric() || from.kind() == TypeKind.BOOLEAN || from.kind() == TypeKind.BYTEA;
+        return from.kind().isNumeric()
+                || from.kind() == TypeKind.OID_ALIAS
+                || from.kind() == TypeKind.BOOLEAN
+                || from.kind() == TypeKind.BYTEA;
     }
 
     @Override
@@ -40,6 +43,9 @@ final class IntegerType extends LongType {
                 throw Numbers.outOfRange(value, this);
             }
             return Numbers.checkRange((long) Math.rint(number), this);
+        }
+        if (value instanceof NamedOid object) {
+            return Numbers.checkRange(object.oid(), this);
         }
         if (value instanceof Boolean bool) {
             return bool ? 1L : 0L;

@@ -42,6 +42,8 @@ public abstract class SqlType {
     public static final SqlType JSON = of(TypeKind.JSON);
     public static final SqlType JSONB = of(TypeKind.JSONB);
     public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
+    /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
+    public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
 
     /** The approximate heap size of a small object. */
     static final long OBJECT_BYTES = 24;
@@ -88,6 +90,7 @@ public abstract class SqlType {
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
             case INTERVAL -> new IntervalType(precision, scale);
             case UUID -> new UuidType();
+            case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
             case JSON -> new JsonType();
             case JSONB -> new JsonbType();
             case ENUM, ARRAY, ROW -> throw new IllegalArgumentException(kind + " is not a built-in scalar type");
@@ -120,6 +123,11 @@ public abstract class SqlType {
      */
     public static SqlType array(SqlType element) {
         return new ArrayType(element);
+    }
+
+    /** Returns the first subscript of an array type. */
+    public int lowerBound() {
+        return 1;
     }
 
     public static SqlType row(List<Field> fields) {
@@ -179,7 +187,9 @@ public abstract class SqlType {
 
     /** Returns whether the type exists only in expressions, so that a column or an index key cannot have it. */
     public final boolean isPseudoType() {
-        return baseType().kind == TypeKind.ROW || baseType().kind == TypeKind.UNKNOWN;
+        return baseType().kind == TypeKind.ROW
+                || baseType().kind == TypeKind.UNKNOWN
+                || baseType().kind == TypeKind.OID_ALIAS;
     }
 
     /** Returns this type without length, precision or scale. */

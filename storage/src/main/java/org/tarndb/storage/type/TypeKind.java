@@ -51,7 +51,9 @@ public enum TypeKind {
     /** {@code List} of nullable field values, which is never modified. Columns cannot have this type. */
     ROW(22, "record", "record", OBJECT),
     /** {@code String}: the text of a literal whose type is not resolved yet. Columns cannot have this type. */
-    UNKNOWN(23, "unknown", "unknown", OBJECT);
+    UNKNOWN(23, "unknown", "unknown", OBJECT),
+    /** {@link NamedOid}: a value of {@code regclass} or a similar type. Columns cannot have this type. */
+    OID_ALIAS(24, "regclass", "regclass", OBJECT);
 
     private final int number;
     private final String sqlName;

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.journal.JournalRecord;
@@ -56,6 +58,9 @@ public final class CommitRecord {
     private static final int DROP_OBJECT = 22;
     private static final int SET_COMMENT = 23;
     private static final int SET_SEQUENCE_POSITION = 24;
+    private static final int PUT_USER = 40;
+    private static final int DROP_USER = 41;
+    private static final int SET_ACL = 42;
 
     private CommitRecord() {}
 
@@ -196,6 +201,12 @@ public final class CommitRecord {
             CatalogCodec.writeObject(writer.putByte(PUT_OBJECT), put.object());
         } else if (change instanceof CatalogChange.DropObject drop) {
             writer.putByte(DROP_OBJECT).putVarint(drop.id());
+        } else if (change instanceof CatalogChange.PutUser put) {
+            put.user().write(writer.putByte(PUT_USER));
+        } else if (change instanceof CatalogChange.DropUser drop) {
+            writer.putByte(DROP_USER).putVarint(drop.id());
+        } else if (change instanceof CatalogChange.SetAcl set) {
+            set.acl().write(CatalogCodec.writeAddress(writer.putByte(SET_ACL), set.address()));
         } else if (change instanceof CatalogChange.SetComment set) {
             CatalogCodec.writeOptional(
                     CatalogCodec.writeAddress(writer.putByte(SET_COMMENT), set.address()), set.text());
@@ -249,6 +260,9 @@ public final class CommitRecord {
             case ACTIVATE_FOREIGN_KEY -> new CatalogChange.ActivateForeignKey(reader.getVarint(), reader.getVarint());
             case PUT_OBJECT -> new CatalogChange.PutObject(CatalogCodec.readObject(reader));
             case DROP_OBJECT -> new CatalogChange.DropObject(reader.getVarint());
+            case PUT_USER -> new CatalogChange.PutUser(UserDef.read(reader));
+            case DROP_USER -> new CatalogChange.DropUser(reader.getVarint());
+            case SET_ACL -> new CatalogChange.SetAcl(CatalogCodec.readAddress(reader), Acl.read(reader));
             case SET_COMMENT ->
                 new CatalogChange.SetComment(CatalogCodec.readAddress(reader), CatalogCodec.readOptional(reader));
             case SET_SEQUENCE_POSITION ->

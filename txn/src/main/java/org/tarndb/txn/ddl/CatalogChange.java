@@ -2,6 +2,7 @@ package org.tarndb.txn.ddl;
 
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -11,6 +12,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
@@ -252,6 +254,29 @@ public sealed interface CatalogChange {
                 }
             }
             return catalog.withPublication(publication);
+        }
+    }
+
+    /** Creates a user, or replaces the one with the same ID. */
+    record PutUser(UserDef user) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withAccess(catalog.access().withUser(user));
+        }
+    }
+
+    record DropUser(long id) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withAccess(catalog.access().withoutUser(id));
+        }
+    }
+
+    /** Replaces the owner and the privileges of an object, unless it has been dropped. */
+    record SetAcl(ObjectAddress address, Acl acl) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withAccess(catalog.access().withAcl(address, acl));
         }
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.txn.ddl;
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
@@ -10,6 +11,7 @@ import org.tarndb.txn.lock.LockKey;
 /** The lock keys for catalog objects. */
 public final class CatalogLocks {
     private static final long SCHEMAS = 1;
+    private static final long USERS = 3;
     private static final long NAMES = 2;
     private static final long PROPERTIES = 4;
     private static final long CONSTRAINTS = 5;
@@ -39,6 +41,22 @@ public final class CatalogLocks {
     /** Returns the key on which the ROW SHARE and EXCLUSIVE modes of LOCK TABLE conflict. */
     public static LockKey ofRowShare(long tableId) {
         return LockKey.name(DEFINITIONS, "rows of table " + tableId);
+    }
+
+    public static LockKey ofUserName(String name) {
+        return LockKey.name(USERS, name);
+    }
+
+    /** Returns the key that keeps a user from being altered or dropped. */
+    public static LockKey ofUser(long userId) {
+        return LockKey.name(DEFINITIONS, "definition of user " + userId);
+    }
+
+    /** Returns the key that serializes changes to the owner and the privileges of an object. */
+    public static LockKey ofAcl(ObjectAddress address) {
+        return LockKey.name(
+                DEFINITIONS,
+                "privileges on " + address.kind().label() + " " + (address.id() == 0 ? address.name() : address.id()));
     }
 
     public static LockKey ofPublication(String publication) {

@@ -20,6 +20,7 @@ import org.tarndb.storage.error.TarnException;
 public record BuildStatus(
         long indexId,
         String indexName,
+        long tableId,
         TableName table,
         BuildKind kind,
         boolean unique,

@@ -165,6 +165,7 @@ public final class IndexBuild {
         return new BuildStatus(
                 index.id(),
                 nameIn(confirmed),
+                index.tableId(),
                 current == null ? table : current.name(),
                 BuildKind.of(index),
                 index.unique(),

@@ -69,11 +69,18 @@ public final class SchemaEditor {
     private final TransactionState transaction;
     private final RunningStatement statement;
     private final PublicationEditor publications;
+    private final AccessEditor access;
 
     public SchemaEditor(RunningStatement statement) {
         this.transaction = statement.transaction();
         this.statement = statement;
         this.publications = new PublicationEditor(statement);
+        this.access = new AccessEditor(statement);
+    }
+
+    /** Returns the operations on users and privileges. */
+    public AccessEditor access() {
+        return access;
     }
 
     public void createSchema(String name) {

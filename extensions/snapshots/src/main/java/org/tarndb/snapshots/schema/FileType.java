@@ -56,7 +56,7 @@ public enum FileType {
             case TIMESTAMP -> TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> INSTANT;
             case UUID -> UUID;
-            case ROW, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
+            case ROW, OID_ALIAS, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
         };
     }
 

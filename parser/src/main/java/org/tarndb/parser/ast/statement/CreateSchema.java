@@ -4,8 +4,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
-/** {@code CREATE SCHEMA [IF NOT EXISTS] name}. */
-public record CreateSchema(Identifier name, boolean ifNotExists, Position position) implements Statement {
+/** {@code CREATE SCHEMA [IF NOT EXISTS] name [AUTHORIZATION owner]}. */
+public record CreateSchema(
+        Identifier name, boolean ifNotExists, @Nullable Identifier owner, Position position) implements Statement {
 
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {

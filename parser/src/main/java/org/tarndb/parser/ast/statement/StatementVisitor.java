@@ -21,6 +21,20 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitAlterTable(AlterTable node);
 
+    R visitAlterOwner(AlterOwner node);
+
+    R visitAlterUser(AlterUser node);
+
+    R visitChangePrivileges(ChangePrivileges node);
+
+    R visitCreateUser(CreateUser node);
+
+    R visitDropOwned(DropOwned node);
+
+    R visitDropUser(DropUser node);
+
+    R visitReassignOwned(ReassignOwned node);
+
     R visitAnalyze(Analyze node);
 
     R visitBackup(Backup node);

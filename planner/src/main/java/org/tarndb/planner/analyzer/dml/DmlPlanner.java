@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -47,6 +48,7 @@ import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -76,6 +78,7 @@ public final class DmlPlanner {
                 List.of(new Identifier(table.name().schema(), true, position), name.last()), position);
         this.reference = new NamedTable(
                 qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
+        planner.context().privileges().addTarget(reference);
     }
 
     /** Plans a statement. Throws FEATURE_NOT_SUPPORTED if it is of another kind. */
@@ -167,6 +170,10 @@ public final class DmlPlanner {
                             : new RowExpr(scope.beforeChange(binder.bindCondition(clause.where()))),
                     values);
         }
+        if (!clause.keys().isEmpty() || clause.constraint() != null) {
+            planner.context().privileges().add(table, Privilege.SELECT);
+        }
+        requirePrivilege(action);
         return new OnConflict(new ArbiterInference(table, planner.context()).infer(clause, scope.from()), action);
     }
 
@@ -232,7 +239,29 @@ public final class DmlPlanner {
         }
     }
 
+    private void requirePrivilege(Action action) {
+        if (action.kind() != Action.Kind.NOTHING) {
+            planner.context()
+                    .privileges()
+                    .add(table, Privilege.valueOf(action.kind().name()));
+        }
+    }
+
+    /** Records the privileges on the target. As in PostgreSQL, SELECT is required only to use its columns. */
+    private void requirePrivileges() {
+        actions.forEach(this::requirePrivilege);
+        if (!planner.context()
+                        .references()
+                        .relations()
+                        .getOrDefault(table.name(), Set.of())
+                        .isEmpty()
+                || actions.stream().allMatch(action -> action.kind() == Action.Kind.NOTHING)) {
+            planner.context().privileges().add(table, Privilege.SELECT);
+        }
+    }
+
     private TableModify finish(Operation operation, @Nullable Plan source) {
+        requirePrivileges();
         List<SubPlan> subPlans = planner.subPlans();
         Plan operators = subPlans.isEmpty()
                 ? source

@@ -114,6 +114,7 @@ public final class SimpleSelectPlanner {
             return null;
         }
         context.references().add(from, table.name());
+        context.privileges().addScan(from, table);
         RowScope row = RowScope.of(from, table);
         PlannedQuery count = locks.isEmpty() && targets.isEmpty() ? planCount(table) : null;
         if (count != null) {

@@ -32,6 +32,14 @@ public final class VirtualTable {
         return new VirtualTable(name, columns, source, version);
     }
 
+    /** Returns a copy of this view that only administrators can read. */
+    public VirtualTable forAdministrators() {
+        return new VirtualTable(name, columns, context -> {
+            context.session().services().authorizer().requireAdministrator("read view " + name);
+            return source.rows(context);
+        });
+    }
+
     public String name() {
         return name;
     }

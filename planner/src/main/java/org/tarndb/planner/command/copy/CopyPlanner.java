@@ -25,6 +25,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 
@@ -50,6 +51,7 @@ public final class CopyPlanner {
                 .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         if (node.from()) {
+            context.privileges().add(table, Privilege.INSERT);
             RowExpr filter = filter(node.where(), table, context);
             return new CopyFromPlan(
                     target.assembler(),

@@ -18,6 +18,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.expr.Expr;
@@ -97,7 +98,11 @@ final class ColumnDefinitions {
     }
 
     SqlType type(TypeName name) {
-        return ddl.lockType(TypeNames.toSqlType(name, ddl.names()));
+        SqlType type = TypeNames.toSqlType(name, ddl.names());
+        if (type.isPseudoType()) {
+            throw StatementErrors.unsupported("a column of type " + type, name);
+        }
+        return ddl.lockType(type);
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {
@@ -118,6 +123,8 @@ final class ColumnDefinitions {
     void assignSequences(TableDef owner) {
         sequences.forEach((column, sequence) ->
                 ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(owner, column))));
+        long user = ddl.catalog().access().acl(ObjectAddress.of(owner)).owner();
+        sequences.values().forEach(sequence -> ddl.schema().access().setOwner(ObjectAddress.of(sequence), user));
         sequences.clear();
     }
 

@@ -85,6 +85,7 @@ public final class CreateTableAsPlan implements CommandPlan {
                         List.of(),
                         primaryKeyName,
                         List.of()));
+        ddl.own(table);
         TableCommands.setOnCommit(ddl, table, node.onCommit());
         if (node.withData()) {
             try (Rows rows = query.open(scope.view(), context)) {

@@ -26,6 +26,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.ViewDef;
@@ -65,6 +66,10 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }
         References references = planner.context().references();
+        references
+                .tables()
+                .values()
+                .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
         ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
         String sql = SqlPrinter.rewrite(node.query(), rewriter);
         requireUnambiguous(ddl, sql);
@@ -77,12 +82,13 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                 node.temporary()
                         || used.stream().anyMatch(object -> object.name().isTemporary()));
         if (ddl.reserve(name, node.orReplace())) {
-            ddl.schema().createObject(id -> new ViewDef(id, name, columns, sql, dependencies));
+            ddl.own(ddl.schema().createObject(id -> new ViewDef(id, name, columns, sql, dependencies)));
             return;
         }
         if (!(ddl.catalog().object(name) instanceof ViewDef old)) {
             throw errorAt(node.name(), ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a view");
         }
+        ddl.session().authorizer().requireOwner(old);
         if (used.contains(old)) {
             throw errorAt(
                     node, ErrorCode.INVALID_OBJECT_DEFINITION, "infinite recursion detected in " + old.describe());
@@ -99,6 +105,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
                             "cannot drop, rename or change the type of columns of " + old.describe())
                     .withHint("Add new columns at the end, or drop the view first.");
         }
+        ddl.session().authorizer().requireOwner(old); // The owner may have changed during the wait.
         ddl.schema().replaceObject(view);
         ddl.dependencies().updateViews(old, view);
     }

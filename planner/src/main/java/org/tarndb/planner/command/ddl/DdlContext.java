@@ -18,6 +18,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -70,6 +71,12 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return scope.schema();
     }
 
+    /** Makes the current user the owner of a new object. */
+    void own(SchemaObject object) {
+        schema().access()
+                .setOwner(ObjectAddress.of(object), session.authorizer().userId());
+    }
+
     Dependencies dependencies() {
         return new Dependencies(schema());
     }
@@ -111,7 +118,9 @@ record DdlContext(SessionControl session, StatementScope scope) {
         List<String> schemas = name.isSimple() ? session.searchPath().schemas() : name.texts();
         boolean inTemporarySchema = schemas.indexOf(SearchPath.TEMPORARY_ALIAS) == 0;
         if (!temporary && !inTemporarySchema) {
-            return names().nameForCreate(name);
+            TableName resolved = names().nameForCreate(name);
+            session.authorizer().requireOnSchema(resolved.schema(), Privilege.CREATE);
+            return resolved;
         }
         if (!name.isSimple() && !inTemporarySchema) {
             throw errorAt(
@@ -119,6 +128,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
                     ErrorCode.INVALID_TABLE_DEFINITION,
                     "cannot create temporary relation in non-temporary schema");
         }
+        session.authorizer().require(ObjectAddress.DATABASE, Privilege.TEMPORARY);
         String schema = session.temporarySchema();
         if (!catalog().schemas().contains(schema)) {
             schema().createSchema(schema);

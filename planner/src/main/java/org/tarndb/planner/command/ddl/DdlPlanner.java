@@ -7,10 +7,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Analyze;
+import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
@@ -18,8 +21,12 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.DropOwned;
+import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.SetDatabase;
@@ -73,9 +80,7 @@ public final class DdlPlanner {
             return command("ALTER SEQUENCE", ddl -> SequenceCommands.alter(ddl, node));
         }
         if (statement instanceof CreateSchema node) {
-            return command(
-                    "CREATE SCHEMA",
-                    ddl -> ObjectCommands.createSchema(ddl, node.name().text(), node.ifNotExists()));
+            return command("CREATE SCHEMA", ddl -> ObjectCommands.createSchema(ddl, node));
         }
         if (statement instanceof Drop node) {
             return drop(node);
@@ -105,7 +110,31 @@ public final class DdlPlanner {
         if (statement instanceof AlterIndexOptions node) {
             return alterIndexOptions(node);
         }
-        return statement instanceof Reindex node ? ReindexPlan.of(node) : null;
+        return statement instanceof Reindex node ? ReindexPlan.of(node) : planAccessCommand(statement);
+    }
+
+    private static @Nullable CommandPlan planAccessCommand(Statement statement) {
+        if (statement instanceof CreateUser node) {
+            return command("CREATE ROLE", ddl -> UserCommands.create(ddl, node));
+        }
+        if (statement instanceof AlterUser node) {
+            return command("ALTER ROLE", ddl -> UserCommands.alter(ddl, node));
+        }
+        if (statement instanceof DropUser node) {
+            return command("DROP ROLE", ddl -> UserCommands.drop(ddl, node));
+        }
+        if (statement instanceof AlterOwner node) {
+            return command("ALTER " + node.type(), ddl -> OwnerCommands.alter(ddl, node));
+        }
+        if (statement instanceof ReassignOwned node) {
+            return command("REASSIGN OWNED", ddl -> OwnerCommands.reassign(ddl, node));
+        }
+        if (statement instanceof DropOwned node) {
+            return command("DROP OWNED", ddl -> OwnerCommands.drop(ddl, node));
+        }
+        return statement instanceof ChangePrivileges node
+                ? command(node.revoke() ? "REVOKE" : "GRANT", ddl -> new GrantExecutor(ddl, node).run())
+                : null;
     }
 
     static CommandPlan command(String name, Consumer<DdlContext> body) {

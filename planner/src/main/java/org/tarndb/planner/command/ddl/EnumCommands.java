@@ -44,7 +44,8 @@ public final class EnumCommands {
         if (!ddl.reserve(name, true)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
         }
-        ddl.schema().createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels())));
+        ddl.own(ddl.schema()
+                .createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels()))));
     }
 
     static void addValue(DdlContext ddl, AddEnumValue node) {

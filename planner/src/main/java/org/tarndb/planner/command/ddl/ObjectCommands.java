@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -33,7 +34,14 @@ import org.tarndb.txn.schema.SchemaEditor;
 final class ObjectCommands {
     private ObjectCommands() {}
 
-    static void createSchema(DdlContext ddl, String name, boolean ifNotExists) {
+    static void createSchema(DdlContext ddl, CreateSchema node) {
+        long owner = node.owner() == null ? ddl.session().authorizer().userId() : UserCommands.actAs(ddl, node.owner());
+        if (createSchema(ddl, node.name().text(), node.ifNotExists())) {
+            ddl.schema().access().setOwner(ObjectAddress.schema(node.name().text()), owner);
+        }
+    }
+
+    private static boolean createSchema(DdlContext ddl, String name, boolean ifNotExists) {
         if (name.startsWith("pg_")) {
             throw new TarnException(ErrorCode.RESERVED_NAME, "unacceptable schema name \"" + name + "\"")
                     .withDetail("The prefix \"pg_\" is reserved for system schemas.");
@@ -44,6 +52,7 @@ final class ObjectCommands {
         if (exists && !ifNotExists) {
             throw new TarnException(ErrorCode.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
         }
+        return !exists;
     }
 
     static void drop(DdlContext ddl, Drop node) {
@@ -66,7 +75,7 @@ final class ObjectCommands {
         }
     }
 
-    private static void dropSchema(DdlContext ddl, String name, boolean ifExists, boolean cascade) {
+    static void dropSchema(DdlContext ddl, String name, boolean ifExists, boolean cascade) {
         if (ifExists && !ddl.names().catalog().schemas().contains(name)) {
             return;
         }
@@ -76,7 +85,7 @@ final class ObjectCommands {
         ddl.schema().dropSchema(name);
     }
 
-    private static String schemaName(QualifiedName name) {
+    static String schemaName(QualifiedName name) {
         String schema = name.last().text();
         if (!name.isSimple()) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "schema name cannot be qualified");
@@ -164,6 +173,11 @@ final class ObjectCommands {
     private static void renameSchema(DdlContext ddl, String name, String newName) {
         List<SchemaObject> objects = ddl.schema().lockSchema(name);
         createSchema(ddl, newName, false);
+        ddl.schema()
+                .access()
+                .update(
+                        ObjectAddress.schema(newName),
+                        unused -> ddl.catalog().access().acl(ObjectAddress.schema(name)));
         objects.forEach(object -> moveIfNeeded(ddl, object, newName));
         ddl.moveComment(ddl.catalog(), ObjectAddress.schema(name), newName);
         ddl.schema().dropSchema(name);

@@ -18,6 +18,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
@@ -41,7 +42,9 @@ final class SequenceCommands {
     static void create(DdlContext ddl, CreateSequence node) {
         TableName name = ddl.nameForCreate(node.name(), node.temporary());
         if (ddl.reserve(name, node.ifNotExists())) {
-            new SequenceCommands(ddl, node.options()).reject(Kind.SEQUENCE_NAME).create(name, SqlType.BIGINT);
+            ddl.own(new SequenceCommands(ddl, node.options())
+                    .reject(Kind.SEQUENCE_NAME)
+                    .create(name, SqlType.BIGINT));
         }
     }
 
@@ -70,6 +73,7 @@ final class SequenceCommands {
     /** Creates the sequence of a column. The caller sets the owner once the column exists. */
     SequenceDef createFor(TableName table, ColumnDef column) {
         reject(Kind.AS, Kind.OWNED_BY);
+        ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.CREATE);
         QualifiedName explicit = name(Kind.SEQUENCE_NAME);
         String name = explicit != null
                 ? explicit.last().text()
@@ -155,6 +159,7 @@ final class SequenceCommands {
                     .withHint("Specify OWNED BY table.column or OWNED BY NONE.");
         }
         TableDef table = ddl.names().requireTable(tableName);
+        ddl.session().authorizer().requireOwner(table);
         if (!table.name().schema().equals(sequence.schema())) {
             throw errorAt(
                     column, ErrorCode.OBJECT_NOT_IN_STATE, "sequence must be in same schema as table it is linked to");

@@ -21,10 +21,13 @@ import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -77,6 +80,7 @@ public final class TableCommands {
                                 .toList(),
                         List.of(),
                         validateOptions(node.options())));
+        ddl.own(table);
         definitions.assignSequences(table);
         for (int i = 0; i < columns.size(); i++) {
             Expression generated = node.columns().get(i).generatedAs();
@@ -84,9 +88,11 @@ public final class TableCommands {
                 definitions.bindGenerated(generated, table, columns.get(i));
             }
         }
-        ofType(TableConstraint.ForeignKey.class, constraints)
-                .forEach(foreignKey ->
-                        ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, ddl.latestNames())));
+        for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
+            NameResolver names = ddl.latestNames();
+            ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);
+            ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, names));
+        }
         setOnCommit(ddl, table, node.onCommit());
     }
 
@@ -140,6 +146,10 @@ public final class TableCommands {
                 names.add(new Identifier(result.label(), true, statement.position()));
             }
             SqlType type = ddl.lockType(result.type());
+            if (type.baseType().kind() == TypeKind.OID_ALIAS || type.lowerBound() == 0) {
+                throw StatementErrors.unsupported("a column of type " + type, statement)
+                        .withHint("Cast the value to text.");
+            }
             if (type.baseType().kind() == TypeKind.ROW) {
                 throw errorAt(
                         statement,

@@ -189,7 +189,7 @@ final class DdlGenerator {
 
     /** Returns the name of an object in the form that COMMENT ON and OWNED BY expect. */
     String address(ObjectAddress address) {
-        if (address.kind() == ObjectKind.SCHEMA) {
+        if (address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.DATABASE) {
             return quote(address.name());
         }
         SchemaObject object = requireNonNull(catalog.object(address.id()));

@@ -66,6 +66,7 @@ final class DdlScript {
         script.addData(sequences);
         script.addIndexesAndForeignKeys();
         script.addComments(address -> address.kind() == ObjectKind.SCHEMA || script.objects.containsKey(address.id()));
+        script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
         // Options come last, so that loading does not retain history.
         script.addTableOptions();

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -93,6 +94,11 @@ public interface SessionControl {
     void setSessionModes(TransactionModes modes);
 
     SearchPath searchPath();
+
+    /** Returns the current privileges of the session's current user. */
+    default Authorizer authorizer() {
+        return context().session().services().authorizer();
+    }
 
     /** Returns the name of the session's temporary schema, which may not exist yet. */
     String temporarySchema();

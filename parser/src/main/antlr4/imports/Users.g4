@@ -1,0 +1,63 @@
+/* Users, ownership and privileges. */
+parser grammar Users;
+
+createUser
+    : CREATE (USER | ROLE) identifier WITH? userOption*
+    ;
+
+alterUser
+    : ALTER (USER | ROLE) userName (RENAME TO identifier | WITH? userOption+)
+    ;
+
+// As in PostgreSQL, attributes such as SUPERUSER are not keywords.
+userOption
+    : ENCRYPTED? PASSWORD (STRING | NULL_)
+    | IDENTIFIER
+    ;
+
+dropUser
+    : DROP (USER | ROLE) ifExists? identifier (COMMA identifier)*
+    ;
+
+alterOwner
+    : ALTER (objectType ifExists? | TABLE ifExists? ONLY) qualifiedName OWNER TO userName
+    ;
+
+reassignOwned
+    : REASSIGN OWNED BY userNames TO userName
+    ;
+
+dropOwned
+    : DROP OWNED BY userNames dropBehavior?
+    ;
+
+changePrivileges
+    : GRANT privileges ON grantTarget TO userNames (WITH GRANT OPTION)?
+    | REVOKE (GRANT OPTION FOR)? privileges ON grantTarget FROM userNames dropBehavior?
+    ;
+
+privileges
+    : ALL PRIVILEGES?
+    | privilege (COMMA privilege)*
+    ;
+
+privilege
+    : SELECT | REFERENCES | CREATE | identifier
+    ;
+
+grantTarget
+    : (TABLE | SEQUENCE)? qualifiedName (COMMA qualifiedName)*
+    | (SCHEMA | DATABASE | ALL (TABLES | SEQUENCES) IN SCHEMA) identifier (COMMA identifier)*
+    ;
+
+setRole
+    : SET (SESSION | LOCAL)? (ROLE | SESSION AUTHORIZATION) (identifier | STRING | DEFAULT)
+    ;
+
+userNames
+    : userName (COMMA userName)*
+    ;
+
+userName
+    : identifier | CURRENT_USER | CURRENT_ROLE | SESSION_USER
+    ;

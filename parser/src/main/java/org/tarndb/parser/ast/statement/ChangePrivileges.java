@@ -1,0 +1,45 @@
+package org.tarndb.parser.ast.statement;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+
+/**
+ * A GRANT or REVOKE statement.
+ *
+ * @param privileges empty for ALL
+ * @param grantOption whether WITH GRANT OPTION or GRANT OPTION FOR is specified
+ */
+public record ChangePrivileges(
+        boolean revoke,
+        List<Identifier> privileges,
+        Target target,
+        List<QualifiedName> names,
+        List<Identifier> grantees,
+        boolean grantOption,
+        DropBehavior behavior,
+        Position position)
+        implements Statement {
+    /** The keywords after ON. */
+    public enum Target {
+        TABLE,
+        SEQUENCE,
+        SCHEMA,
+        DATABASE,
+        ALL_TABLES_IN_SCHEMA,
+        ALL_SEQUENCES_IN_SCHEMA
+    }
+
+    public ChangePrivileges {
+        privileges = List.copyOf(privileges);
+        names = List.copyOf(names);
+        grantees = List.copyOf(grantees);
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
+        return visitor.visitChangePrivileges(this);
+    }
+}

@@ -1,0 +1,22 @@
+package org.tarndb.parser.ast.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.Position;
+
+/**
+ * The options of CREATE USER or ALTER USER. Omitted options are null.
+ *
+ * @param password a password or its verifier; empty for {@code PASSWORD NULL}
+ */
+public record UserOptions(
+        @Nullable Boolean superuser,
+        @Nullable Boolean login,
+        @Nullable String password,
+        Position position) implements Node {
+    /** Omits the password. */
+    @Override
+    public String toString() {
+        return "UserOptions[superuser=" + superuser + ", login=" + login + "]";
+    }
+}

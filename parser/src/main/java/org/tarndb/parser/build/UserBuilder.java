@@ -1,0 +1,170 @@
+package org.tarndb.parser.build;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.statement.AlterOwner;
+import org.tarndb.parser.ast.statement.AlterUser;
+import org.tarndb.parser.ast.statement.ChangePrivileges;
+import org.tarndb.parser.ast.statement.ChangePrivileges.Target;
+import org.tarndb.parser.ast.statement.CreateUser;
+import org.tarndb.parser.ast.statement.DropOwned;
+import org.tarndb.parser.ast.statement.DropUser;
+import org.tarndb.parser.ast.statement.ReassignOwned;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.UserOptions;
+import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParserBaseVisitor;
+
+/** Builder for the statements on users and privileges. CURRENT_USER and its synonyms become unquoted identifiers. */
+final class UserBuilder extends TarnParserBaseVisitor<Statement> {
+    /** PostgreSQL's attributes that a user can only lack. */
+    private static final Set<String> UNSUPPORTED = Set.of("createdb", "createrole", "replication", "bypassrls");
+
+    private static final Set<String> SUPPORTED = Set.of("superuser", "login", "inherit");
+
+    private final NameBuilder names;
+    private final SourceText source;
+
+    UserBuilder(AstBuilder builders) {
+        this.names = builders.names;
+        this.source = builders.source;
+    }
+
+    @Override
+    public Statement visitCreateUser(TarnParser.CreateUserContext context) {
+        Position position = source.position(context);
+        return new CreateUser(
+                word(context.identifier()), options(context.userOption(), context.USER() != null, position), position);
+    }
+
+    @Override
+    public Statement visitAlterUser(TarnParser.AlterUserContext context) {
+        Position position = source.position(context);
+        return new AlterUser(
+                word(context.userName()),
+                options(context.userOption(), null, position),
+                names.optional(context.identifier()),
+                position);
+    }
+
+    private UserOptions options(
+            List<TarnParser.UserOptionContext> options, @Nullable Boolean defaultLogin, Position position) {
+        Map<String, Boolean> attributes = new HashMap<>();
+        String password = null;
+        for (TarnParser.UserOptionContext option : options) {
+            String word = option.PASSWORD() == null ? word(option).text() : "password";
+            String attribute = word.replaceFirst("^no", "");
+            if (option.PASSWORD() != null) {
+                password = option.STRING() == null ? "" : LiteralBuilder.unquote(option.STRING());
+            } else if (UNSUPPORTED.contains(word)) {
+                throw source.unsupported(option, word.toUpperCase(Locale.ROOT));
+            } else if (!SUPPORTED.contains(attribute) && !UNSUPPORTED.contains(attribute)) {
+                throw source.error(option, "unrecognized role option \"" + word + "\"", null);
+            }
+            if (attributes.put(attribute, attribute.equals(word)) != null) {
+                throw source.error(option, "conflicting or redundant options", null);
+            }
+        }
+        return new UserOptions(
+                attributes.get("superuser"),
+                attributes.containsKey("login") ? attributes.get("login") : defaultLogin,
+                password,
+                position);
+    }
+
+    @Override
+    public Statement visitDropUser(TarnParser.DropUserContext context) {
+        return new DropUser(words(context.identifier()), context.ifExists() != null, source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterOwner(TarnParser.AlterOwnerContext context) {
+        return new AlterOwner(
+                DdlBuilder.objectType(context.getChild(1)),
+                names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                word(context.userName()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitReassignOwned(TarnParser.ReassignOwnedContext context) {
+        return new ReassignOwned(
+                words(context.userNames().userName()), word(context.userName()), source.position(context));
+    }
+
+    @Override
+    public Statement visitDropOwned(TarnParser.DropOwnedContext context) {
+        return new DropOwned(
+                words(context.userNames().userName()),
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitChangePrivileges(TarnParser.ChangePrivilegesContext context) {
+        TarnParser.GrantTargetContext target = context.grantTarget();
+        return new ChangePrivileges(
+                context.REVOKE() != null,
+                words(context.privileges().privilege()),
+                target(target),
+                target.identifier().isEmpty()
+                        ? names.qualified(target.qualifiedName())
+                        : words(target.identifier()).stream()
+                                .map(QualifiedName::of)
+                                .toList(),
+                words(context.userNames().userName()),
+                context.OPTION() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    private static Target target(TarnParser.GrantTargetContext context) {
+        if (context.ALL() != null) {
+            return context.TABLES() != null ? Target.ALL_TABLES_IN_SCHEMA : Target.ALL_SEQUENCES_IN_SCHEMA;
+        }
+        if (context.identifier().isEmpty()) {
+            return context.SEQUENCE() != null ? Target.SEQUENCE : Target.TABLE;
+        }
+        return context.SCHEMA() != null ? Target.SCHEMA : Target.DATABASE;
+    }
+
+    /** Rewrites {@code SET ROLE x} as {@code SET role = 'x'}, and SET SESSION AUTHORIZATION likewise. */
+    @Override
+    public Statement visitSetRole(TarnParser.SetRoleContext context) {
+        Position position = source.position(context);
+        Expression value = context.DEFAULT() != null
+                ? new DefaultValue(position)
+                : new Literal.StringLiteral(
+                        context.STRING() == null
+                                ? word(context.identifier()).text()
+                                : LiteralBuilder.unquote(context.STRING()),
+                        position);
+        return new SetVariable(
+                QualifiedName.of(
+                        new Identifier(context.ROLE() != null ? "role" : "session_authorization", false, position)),
+                context.LOCAL() != null,
+                List.of(value),
+                position);
+    }
+
+    private Identifier word(ParserRuleContext context) {
+        return names.identifier(context.getStart());
+    }
+
+    private List<Identifier> words(List<? extends ParserRuleContext> contexts) {
+        return contexts.stream().map(this::word).toList();
+    }
+}

@@ -1,0 +1,59 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
+
+/**
+ * The collector of a statement's {@link RequiredPrivileges}. It runs during analysis, so that a table counts even if the
+ * optimizer removes its scan. Not thread-safe.
+ */
+public final class PrivilegeCollector {
+    private final List<Requirement> requirements = new ArrayList<>(2);
+    private final Set<NamedTable> targets = Collections.newSetFromMap(new IdentityHashMap<>(1));
+    private @Nullable SchemaObject view;
+
+    public void add(SchemaObject object, Privilege privilege) {
+        for (Requirement known : requirements) {
+            if (known.object() == object && known.privilege() == privilege && known.view() == view) {
+                return;
+            }
+        }
+        requirements.add(new Requirement(object, privilege, view));
+    }
+
+    /** Records a FROM item, which requires SELECT unless it is a {@linkplain #addTarget target}. */
+    public void addScan(NamedTable item, SchemaObject relation) {
+        if (!targets.contains(item)) {
+            add(relation, Privilege.SELECT);
+        }
+    }
+
+    /** Marks the FROM item through which a statement finds the rows to modify. */
+    public void addTarget(NamedTable item) {
+        targets.add(item);
+    }
+
+    /** Analyzes the query of a view, which runs with the privileges of the view's owner. */
+    public <T> T inView(SchemaObject inner, Supplier<T> analysis) {
+        SchemaObject outer = view;
+        view = inner;
+        try {
+            return analysis.get();
+        } finally {
+            view = outer;
+        }
+    }
+
+    public RequiredPrivileges result() {
+        return new RequiredPrivileges(List.copyOf(requirements));
+    }
+}

@@ -1,0 +1,43 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
+
+/** The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable. */
+public record RequiredPrivileges(List<Requirement> requirements) {
+    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of());
+
+    /**
+     * One privilege on one object.
+     *
+     * @param view the view whose owner must have the privilege, or null if the current user must have it
+     */
+    public record Requirement(
+            SchemaObject object,
+            Privilege privilege,
+            @Nullable SchemaObject view) {}
+
+    /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
+    public void check(Authorizer user) {
+        for (Requirement required : requirements) {
+            if (required.view == null) {
+                user.require(required.object, required.privilege);
+            } else if (!user.asOwnerOf(required.view).has(required.object, required.privilege)) {
+                throw Authorizer.denied(required.object);
+            }
+        }
+    }
+
+    /** Returns whether the plan reads a view, whose owner may have fewer privileges than an administrator. */
+    public boolean usesViews() {
+        for (int i = 0; i < requirements.size(); i++) {
+            if (requirements.get(i).view != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,143 @@
+package org.tarndb.planner.command.ddl;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.ChangePrivileges;
+import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** Executor of GRANT and REVOKE. */
+record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
+    void run() {
+        List<ObjectAddress> objects =
+                node.names().stream().flatMap(this::objects).toList();
+        List<Long> grantees = node.grantees().stream().map(this::grantee).toList();
+        for (ObjectAddress object : objects) {
+            ddl.session().cancellation().throwIfCancelled();
+            ddl.session().authorizer().requireVisible(object);
+            ddl.schema().access().update(object, acl -> apply(acl, object, grantees));
+        }
+    }
+
+    private long grantee(Identifier name) {
+        if (!name.text().equals("public")) {
+            return UserCommands.resolve(ddl, name);
+        }
+        if (node.grantOption() && !node.revoke()) {
+            throw errorAt(name, ErrorCode.INVALID_GRANT_OPERATION, "grant options can only be granted to roles");
+        }
+        return UserDef.PUBLIC_ID;
+    }
+
+    private Stream<ObjectAddress> objects(QualifiedName name) {
+        NameResolver names = ddl.names();
+        return switch (node.target()) {
+            case TABLE ->
+                Stream.of(address(
+                        names.find(name) instanceof SequenceDef sequence ? sequence : names.requireRelation(name)));
+            case SEQUENCE -> Stream.of(address(names.requireSequence(name)));
+            case SCHEMA -> Stream.of(ObjectAddress.schema(schema(name)));
+            case DATABASE -> Stream.of(database(name));
+            case ALL_TABLES_IN_SCHEMA -> allIn(schema(name), Set.of(ObjectKind.TABLE, ObjectKind.VIEW));
+            case ALL_SEQUENCES_IN_SCHEMA -> allIn(schema(name), Set.of(ObjectKind.SEQUENCE));
+        };
+    }
+
+    private ObjectAddress address(SchemaObject object) {
+        ddl.session().authorizer().requireOnSchema(object.name().schema(), Privilege.USAGE);
+        return ObjectAddress.of(object);
+    }
+
+    private String schema(QualifiedName name) {
+        String schema = name.last().text();
+        if (Catalog.isSystemSchema(schema) || SearchPath.isTemporary(schema)) {
+            throw StatementErrors.unsupported("changing the privileges on a system schema", name);
+        }
+        ddl.names().requireSchema(schema);
+        return schema;
+    }
+
+    private static ObjectAddress database(QualifiedName name) {
+        if (!name.last().text().equals(Catalog.SQL_NAME)) {
+            throw errorAt(name, ErrorCode.UNDEFINED_DATABASE, "database \"" + name + "\" does not exist");
+        }
+        return ObjectAddress.DATABASE;
+    }
+
+    private Stream<ObjectAddress> allIn(String schema, Set<ObjectKind> kinds) {
+        return ddl.catalog().objects().stream()
+                .filter(object -> object.name().schema().equals(schema) && kinds.contains(object.kind()))
+                .map(this::address);
+    }
+
+    private static Privilege privilege(Identifier name, ObjectKind kind) {
+        Privilege privilege = Privilege.find(name.text());
+        if (privilege == null) {
+            throw errorAt(name, ErrorCode.SYNTAX_ERROR, "unrecognized privilege type \"" + name + "\"");
+        }
+        if (!Privilege.allFor(kind).contains(privilege)) {
+            throw errorAt(
+                    name,
+                    ErrorCode.INVALID_GRANT_OPERATION,
+                    "invalid privilege type " + privilege + " for " + kind.label());
+        }
+        return privilege;
+    }
+
+    /** Applies the statement to one object. An administrator acts as the object's owner. */
+    private Acl apply(Acl acl, ObjectAddress object, List<Long> grantees) {
+        Authorizer user = ddl.session().authorizer();
+        long grantor = user.isAdministrator() ? acl.owner() : user.userId();
+        Acl changed = acl;
+        for (Privilege privilege : grantable(acl, object, grantor)) {
+            for (long grantee : grantees) {
+                Acl.Entry entry = new Acl.Entry(grantee, grantor, privilege, node.grantOption());
+                changed = node.revoke() ? changed.revoke(entry) : changed.grant(entry);
+            }
+        }
+        Acl supported = changed.withoutAbandoned();
+        if (!supported.equals(changed) && node.behavior() != DropBehavior.CASCADE) {
+            throw new TarnException(ErrorCode.DEPENDENT_OBJECTS, "dependent privileges exist")
+                    .withHint("Use CASCADE to revoke them too.");
+        }
+        return supported;
+    }
+
+    /** Returns the requested privileges for which the grantor has the grant option, and warns about the others. */
+    private List<Privilege> grantable(Acl acl, ObjectAddress object, long grantor) {
+        List<Privilege> requested = node.privileges().isEmpty()
+                ? Privilege.allFor(object.kind())
+                : node.privileges().stream()
+                        .map(name -> privilege(name, object.kind()))
+                        .toList();
+        List<Privilege> allowed = requested.stream()
+                .filter(privilege -> acl.canGrant(grantor, privilege))
+                .toList();
+        if (allowed.isEmpty() || allowed.size() < node.privileges().size()) {
+            ddl.session()
+                    .context()
+                    .warn((allowed.isEmpty() ? "no" : "not all") + " privileges "
+                            + (node.revoke() ? "could be revoked" : "were granted") + " for "
+                            + object.describe(ddl.catalog()));
+        }
+        return allowed;
+    }
+}

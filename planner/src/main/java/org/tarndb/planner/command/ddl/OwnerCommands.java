@@ -1,0 +1,109 @@
+package org.tarndb.planner.command.ddl;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.AlterOwner;
+import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.parser.ast.statement.DropOwned;
+import org.tarndb.parser.ast.statement.ReassignOwned;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockMode;
+
+/** ALTER ... OWNER TO, REASSIGN OWNED and DROP OWNED. */
+final class OwnerCommands {
+    private OwnerCommands() {}
+
+    static void alter(DdlContext ddl, AlterOwner node) {
+        long owner = UserCommands.actAs(ddl, node.owner());
+        switch (node.type()) {
+            case SCHEMA -> {
+                String schema = ObjectCommands.schemaName(node.name());
+                ddl.names().requireSchema(schema);
+                setOwner(ddl, ObjectAddress.schema(schema), owner);
+            }
+            case INDEX -> ddl.session().context().warn("cannot change owner of index \"" + node.name() + "\"");
+            default -> {
+                SchemaObject object = ddl.lockToAlter(node.name(), node.type(), node.ifExists());
+                if (object != null) {
+                    alter(ddl, object, owner);
+                }
+            }
+        }
+    }
+
+    private static void alter(DdlContext ddl, SchemaObject object, long owner) {
+        ObjectAddress address = ObjectAddress.of(object);
+        if (object instanceof SequenceDef sequence
+                && sequence.owner() != null
+                && ddl.catalog().access().acl(address).owner() != owner) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change owner of " + object.describe())
+                    .withHint("Change the owner of its table instead.");
+        }
+        setOwner(ddl, address, owner);
+        ddl.dependencies()
+                .sequencesOwnedBy(object)
+                .forEach(sequence -> setOwner(ddl, ObjectAddress.of(sequence), owner));
+    }
+
+    /** Checks the ownership again under the lock, so that a former owner cannot undo a concurrent transfer. */
+    private static void setOwner(DdlContext ddl, ObjectAddress address, long owner) {
+        ddl.schema().access().update(address, acl -> {
+            ddl.session().authorizer().requireOwner(address);
+            return acl.withOwner(owner);
+        });
+    }
+
+    static void reassign(DdlContext ddl, ReassignOwned node) {
+        long owner = UserCommands.resolve(ddl, node.owner());
+        for (ObjectAddress address : ownedBy(ddl, resolve(ddl, node.users()))) {
+            SchemaObject object = ddl.catalog().object(address.id());
+            if (object != null) {
+                ddl.schema().lock(object, LockMode.EXCLUSIVE);
+            }
+            setOwner(ddl, address, owner);
+        }
+    }
+
+    static void drop(DdlContext ddl, DropOwned node) {
+        List<Long> users = resolve(ddl, node.users());
+        List<ObjectAddress> owned = ownedBy(ddl, users);
+        boolean cascade = node.behavior() == DropBehavior.CASCADE;
+        ddl.dependencies()
+                .drop(
+                        owned.stream()
+                                .flatMap(address ->
+                                        Stream.ofNullable(ddl.catalog().object(address.id())))
+                                .toList(),
+                        cascade);
+        owned.stream()
+                .filter(address -> address.kind() == ObjectKind.SCHEMA)
+                .forEach(address -> ObjectCommands.dropSchema(ddl, address.name(), false, cascade));
+        for (long user : users) {
+            for (ObjectAddress address : ddl.catalog().access().dependentsOf(user)) {
+                ddl.schema().access().update(address, acl -> acl.withoutGrantee(user));
+            }
+        }
+    }
+
+    private static List<Long> resolve(DdlContext ddl, List<Identifier> names) {
+        return names.stream()
+                .map(name -> UserCommands.requireNotBuiltIn(UserCommands.actAs(ddl, name)))
+                .distinct()
+                .toList();
+    }
+
+    private static List<ObjectAddress> ownedBy(DdlContext ddl, List<Long> users) {
+        AccessControl access = ddl.catalog().access();
+        return users.stream()
+                .flatMap(user -> access.dependentsOf(user).stream()
+                        .filter(address -> access.acl(address).owner() == user))
+                .toList();
+    }
+}

@@ -1,0 +1,86 @@
+package org.tarndb.planner.command.show;
+
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.UserDef;
+
+/** The statements that recreate users, owners and privileges. The owner becomes the grantor of every privilege. */
+final class AccessScript {
+    private final Catalog catalog;
+    private final List<String> statements = new ArrayList<>();
+
+    private AccessScript(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    static List<String> of(Catalog catalog) {
+        AccessScript script = new AccessScript(catalog);
+        catalog.access().users().stream()
+                .filter(user -> !user.equals(UserDef.BUILT_IN))
+                .forEach(script::addUser);
+        script.addAcl(ObjectAddress.DATABASE);
+        catalog.schemas().stream()
+                .filter(schema -> !SearchPath.isTemporary(schema))
+                .map(ObjectAddress::schema)
+                .forEach(script::addAcl);
+        // Tables come before sequences, because a table passes its owner on to its sequences.
+        catalog.objects().stream()
+                .filter(object -> !object.name().isTemporary())
+                .sorted(Comparator.comparing(SchemaObject::kind).thenComparing(DdlGenerator::name))
+                .map(ObjectAddress::of)
+                .forEach(script::addAcl);
+        return script.statements;
+    }
+
+    private void addUser(UserDef user) {
+        statements.add((user.isBuiltIn() ? "ALTER" : "CREATE") + " USER " + quote(user.name())
+                + (user.administrator() ? " SUPERUSER" : "") + (user.canLogIn() ? "" : " NOLOGIN")
+                + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
+    }
+
+    private void addAcl(ObjectAddress address) {
+        Acl acl = catalog.access().acl(address);
+        String object = (address.kind() == ObjectKind.VIEW ? ObjectKind.TABLE : address.kind()) + " "
+                + new DdlGenerator(catalog).address(address);
+        boolean followsTable = catalog.object(address.id()) instanceof SequenceDef sequence && sequence.owner() != null;
+        if (acl.owner() != UserDef.BUILT_IN.id() && !followsTable) {
+            statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
+        }
+        Acl initial = AccessControl.INITIAL.acl(address).withOwner(acl.owner());
+        addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
+        addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
+    }
+
+    private void addDifference(Acl acl, Acl excluded, String command, String clause) {
+        Map<String, Set<String>> privileges = new TreeMap<>();
+        for (Acl.Entry entry : acl.entries()) {
+            if (!excluded.entries().contains(entry)) {
+                privileges
+                        .computeIfAbsent(
+                                name(entry.grantee()) + (entry.grantable() ? " WITH GRANT OPTION" : ""),
+                                unused -> new TreeSet<>())
+                        .add(entry.privilege().name());
+            }
+        }
+        privileges.forEach((grantee, names) -> statements.add(command + String.join(", ", names) + clause + grantee));
+    }
+
+    private String name(long user) {
+        return user == UserDef.PUBLIC_ID ? "PUBLIC" : quote(catalog.access().nameOf(user));
+    }
+}

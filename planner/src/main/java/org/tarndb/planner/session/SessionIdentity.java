@@ -1,0 +1,131 @@
+package org.tarndb.planner.session;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.security.ErrorRedaction;
+import org.tarndb.planner.security.StatementRules;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.view.ReadView;
+
+/** The user of a session, and the checks of that user's privileges against the newest catalog. Not thread-safe. */
+final class SessionIdentity {
+    /** The reserved name that resets a role or a session user. */
+    static final String NONE = "none";
+
+    private final DefaultSession session;
+    private boolean loggedIn;
+    private UserDef authenticated = UserDef.BUILT_IN;
+    private UserDef sessionUser = UserDef.BUILT_IN;
+    private @Nullable UserDef role;
+
+    SessionIdentity(DefaultSession session) {
+        this.session = session;
+    }
+
+    void logIn(String name) {
+        if (loggedIn) {
+            throw new IllegalStateException("the session already has a user");
+        }
+        UserDef user = catalog().access().user(name);
+        if (user == null || !user.canLogIn()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_AUTHORIZATION, "role \"" + name + "\" is not permitted to log in");
+        }
+        loggedIn = true;
+        authenticated = user;
+        setSessionUser(NONE);
+        authorizer().require(ObjectAddress.DATABASE, Privilege.CONNECT);
+    }
+
+    UserDef sessionUser() {
+        return sessionUser;
+    }
+
+    void setSessionUser(String name) {
+        sessionUser = name.equals(NONE) ? authenticated : assume(authenticated, name);
+        setRole(NONE);
+    }
+
+    String role() {
+        return role == null ? NONE : role.name();
+    }
+
+    void setRole(String name) {
+        role = name.equals(NONE) ? null : assume(sessionUser, name);
+        session.settings().setCurrentUser(current().name());
+    }
+
+    private UserDef assume(UserDef from, String name) {
+        if (name.equals(from.name())) {
+            return from;
+        }
+        UserDef user = catalog().access().user(name);
+        if (user == null) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "role \"" + name + "\" does not exist");
+        }
+        new Authorizer(catalog(), from.id()).requireAdministrator("set role \"" + name + "\"");
+        return user;
+    }
+
+    private UserDef current() {
+        return role == null ? sessionUser : role;
+    }
+
+    private Catalog catalog() {
+        return session.transaction().latestCatalog();
+    }
+
+    Authorizer authorizer() {
+        return new Authorizer(catalog(), current().id());
+    }
+
+    boolean isAdministrator() {
+        return current().isBuiltIn() || authorizer().isAdministrator();
+    }
+
+    /** Applies a statement's rule in the catalog of a view and in the newest catalog, because DDL reads both. */
+    void authorize(Statement statement, ReadView view) {
+        if (!isAdministrator()) {
+            Authorizer user = authorizer();
+            rules(user, view.catalog()).check(statement);
+            if (user.catalog() != view.catalog()) {
+                rules(user, user.catalog()).check(statement);
+            }
+        }
+    }
+
+    private StatementRules rules(Authorizer user, Catalog catalog) {
+        return new StatementRules(
+                user,
+                new NameResolver(catalog, session.searchPath()),
+                session.engine().database());
+    }
+
+    void authorize(RequiredPrivileges privileges) {
+        if (!current().isBuiltIn() || privileges.usesViews()) {
+            privileges.check(authorizer());
+        }
+    }
+
+    /** Returns the error of a statement, or of a commit if {@code failed} is null, as the user may see it. */
+    TarnException redact(TarnException error, @Nullable DefaultPreparedSql failed) {
+        if (isAdministrator()) {
+            return error;
+        }
+        return failed == null
+                ? ErrorRedaction.forUser(error, authorizer(), null, RequiredPrivileges.NONE)
+                : ErrorRedaction.forUser(
+                        error,
+                        authorizer(),
+                        failed.parsed().statement(),
+                        failed.planned().privileges());
+    }
+}

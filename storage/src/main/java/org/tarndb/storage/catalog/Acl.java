@@ -1,0 +1,145 @@
+package org.tarndb.storage.catalog;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+
+/**
+ * The access control list of an object. Users are identified by ID.
+ *
+ * @param entries the granted privileges, including the owner's
+ * @param explicit whether GRANT or REVOKE has been applied to the object
+ */
+public record Acl(long owner, List<Entry> entries, boolean explicit) {
+    /** One granted privilege. {@code grantable} stands for WITH GRANT OPTION. */
+    public record Entry(long grantee, long grantor, Privilege privilege, boolean grantable) {
+        public Entry withGrantable(boolean changed) {
+            return new Entry(grantee, grantor, privilege, changed);
+        }
+    }
+
+    public Acl {
+        entries = List.copyOf(entries);
+    }
+
+    /** Returns the list of an object that the built-in administrator has just created. */
+    public static Acl initial(ObjectKind kind) {
+        long owner = UserDef.BUILT_IN.id();
+        List<Entry> entries = new ArrayList<>();
+        if (kind == ObjectKind.DATABASE) {
+            entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.TEMPORARY, false));
+            entries.add(new Entry(UserDef.PUBLIC_ID, owner, Privilege.CONNECT, false));
+        }
+        for (Privilege privilege : Privilege.allFor(kind)) {
+            entries.add(new Entry(owner, owner, privilege, false));
+        }
+        return new Acl(owner, entries, false);
+    }
+
+    boolean allows(long user, Privilege privilege) {
+        for (Entry entry : entries) {
+            if (entry.privilege == privilege && (entry.grantee == user || entry.grantee == UserDef.PUBLIC_ID)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a user has a grant option. The owner always has it. */
+    public boolean canGrant(long user, Privilege privilege) {
+        return user == owner
+                || entries.stream()
+                        .anyMatch(entry -> entry.grantable && entry.grantee == user && entry.privilege == privilege);
+    }
+
+    /** Returns the users that the list refers to. Each grantor is also the owner or a grantee. */
+    public Set<Long> users() {
+        Set<Long> users = new TreeSet<>(Set.of(owner));
+        entries.forEach(entry -> users.add(entry.grantee));
+        users.remove(UserDef.PUBLIC_ID);
+        return users;
+    }
+
+    public Acl grant(Entry granted) {
+        List<Entry> changed = new ArrayList<>(entries);
+        if (!Collections.replaceAll(changed, granted.withGrantable(false), granted)
+                && !changed.contains(granted.withGrantable(true))) {
+            changed.add(granted);
+        }
+        return new Acl(owner, changed, true);
+    }
+
+    /** Removes a privilege or, if the entry is grantable, only its grant option. Dependent privileges remain. */
+    public Acl revoke(Entry revoked) {
+        List<Entry> changed = new ArrayList<>(entries);
+        Collections.replaceAll(changed, revoked.withGrantable(true), revoked.withGrantable(false));
+        changed.remove(revoked);
+        return new Acl(owner, changed, true);
+    }
+
+    /** Removes a user's privileges and those that depend on them. */
+    public Acl withoutGrantee(long user) {
+        return new Acl(
+                        owner,
+                        entries.stream().filter(entry -> entry.grantee != user).toList(),
+                        true)
+                .withoutAbandoned();
+    }
+
+    /** Removes the privileges to which no chain of grant options leads from the owner. */
+    public Acl withoutAbandoned() {
+        Acl supported = new Acl(owner, List.of(), explicit);
+        while (true) {
+            Acl known = supported;
+            supported = new Acl(
+                    owner,
+                    entries.stream()
+                            .filter(entry -> known.canGrant(entry.grantor, entry.privilege))
+                            .toList(),
+                    explicit);
+            if (supported.equals(known)) {
+                return supported;
+            }
+        }
+    }
+
+    /** Returns a copy in which another user replaces the owner, also as a grantee and grantor. */
+    public Acl withOwner(long user) {
+        Acl changed = new Acl(user, List.of(), explicit);
+        for (Entry entry : entries) {
+            changed = changed.grant(new Entry(
+                    entry.grantee == owner ? user : entry.grantee,
+                    entry.grantor == owner ? user : entry.grantor,
+                    entry.privilege,
+                    entry.grantable));
+        }
+        return new Acl(user, changed.entries, explicit);
+    }
+
+    public void write(ByteWriter writer) {
+        writer.putVarint(owner).putVarint(entries.size());
+        for (Entry entry : entries) {
+            writer.putVarint(entry.grantee + 1)
+                    .putVarint(entry.grantor)
+                    .putByte(entry.privilege.ordinal())
+                    .putBoolean(entry.grantable);
+        }
+        writer.putBoolean(explicit);
+    }
+
+    public static Acl read(ByteReader reader) {
+        return new Acl(reader.getVarint(), CatalogCodec.readList(reader, Acl::readEntry), reader.getBoolean());
+    }
+
+    private static Entry readEntry(ByteReader reader) {
+        return new Entry(
+                reader.getVarint() - 1,
+                reader.getVarint(),
+                CatalogCodec.readConstant(reader, Privilege.values()),
+                reader.getBoolean());
+    }
+}

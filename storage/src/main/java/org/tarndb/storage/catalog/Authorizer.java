@@ -1,0 +1,112 @@
+package org.tarndb.storage.catalog;
+
+import java.util.Objects;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * The privileges of one user in one catalog. A user who has been dropped has none. The {@code require} methods throw
+ * INSUFFICIENT_PRIVILEGE. Immutable.
+ */
+public record Authorizer(Catalog catalog, long userId) {
+    public boolean isAdministrator() {
+        UserDef user = catalog.access().user(userId);
+        return user != null && user.administrator();
+    }
+
+    /** Returns whether the user owns an object or is an administrator. */
+    public boolean owns(ObjectAddress address) {
+        return isAdministrator() || catalog.access().acl(address).owner() == userId;
+    }
+
+    public boolean has(ObjectAddress address, Privilege privilege) {
+        boolean exists = userId == UserDef.PUBLIC_ID || catalog.access().user(userId) != null;
+        return isAdministrator() || (exists && catalog.access().acl(address).allows(userId, privilege));
+    }
+
+    public boolean has(SchemaObject object, Privilege privilege) {
+        return has(ObjectAddress.of(object), privilege);
+    }
+
+    /** Tests a privilege on any schema. Name resolution already keeps a session out of the temporary schemas of others. */
+    public boolean hasOnSchema(String schema, Privilege privilege) {
+        return isAdministrator()
+                || (privilege == Privilege.USAGE && Catalog.isSystemSchema(schema))
+                || SearchPath.isTemporary(schema)
+                || has(ObjectAddress.schema(schema), privilege);
+    }
+
+    /** Returns whether the user owns an object or has any privilege on it. */
+    public boolean canSee(ObjectAddress address) {
+        return owns(address)
+                || Privilege.allFor(address.kind()).stream().anyMatch(privilege -> has(address, privilege));
+    }
+
+    /** Returns the privileges of an object's owner. */
+    public Authorizer asOwnerOf(SchemaObject object) {
+        return new Authorizer(
+                catalog, catalog.access().acl(ObjectAddress.of(object)).owner());
+    }
+
+    /** Requires an administrator. {@code action} completes the message "permission denied to ...". */
+    public void requireAdministrator(String action) {
+        if (!isAdministrator()) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to " + action)
+                    .withDetail("Only users with the SUPERUSER attribute may do this.");
+        }
+    }
+
+    public void require(ObjectAddress address, Privilege privilege) {
+        if (!has(address, privilege)) {
+            throw denied(address.describe(catalog));
+        }
+    }
+
+    /** Requires a privilege on an object, and USAGE on the schema that now contains it. */
+    public void require(SchemaObject object, Privilege privilege) {
+        requireUsage(object);
+        if (!has(object, privilege)) {
+            throw denied(object);
+        }
+    }
+
+    private void requireUsage(SchemaObject object) {
+        requireOnSchema(
+                Objects.requireNonNullElse(catalog.object(object.id()), object)
+                        .name()
+                        .schema(),
+                Privilege.USAGE);
+    }
+
+    public void requireOnSchema(String schema, Privilege privilege) {
+        if (!hasOnSchema(schema, privilege)) {
+            throw denied("schema " + schema);
+        }
+    }
+
+    public void requireVisible(ObjectAddress address) {
+        if (!canSee(address)) {
+            throw denied(address.describe(catalog));
+        }
+    }
+
+    public void requireOwner(ObjectAddress address) {
+        if (!owns(address)) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "must be owner of " + address.describe(catalog));
+        }
+    }
+
+    /** Requires the ownership of an object, and USAGE on its schema. */
+    public void requireOwner(SchemaObject object) {
+        requireUsage(object);
+        requireOwner(ObjectAddress.of(object));
+    }
+
+    public static TarnException denied(SchemaObject object) {
+        return denied(object.kind().label() + " " + object.name().name());
+    }
+
+    private static TarnException denied(String object) {
+        return new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for " + object);
+    }
+}

@@ -1,0 +1,9 @@
+package org.tarndb.storage.type;
+
+/** A value of an {@link OidAlias} type, which compares as its OID and prints as its name. */
+public record NamedOid(long oid, String name) {
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,27 @@
+package org.tarndb.storage.type;
+
+/** PostgreSQL's OID alias types. Casts to them need a catalog, so the planner replaces such casts with function calls. */
+public enum OidAlias {
+    REGCLASS(2205, 2210),
+    REGTYPE(2206, 2211),
+    REGNAMESPACE(4089, 4090),
+    REGROLE(4096, 4097),
+    REGPROC(24, 1008);
+
+    final int oid;
+    final int arrayOid;
+
+    OidAlias(int oid, int arrayOid) {
+        this.oid = oid;
+        this.arrayOid = arrayOid;
+    }
+
+    /** Returns the constant for a type of kind {@link TypeKind#OID_ALIAS}. */
+    public static OidAlias of(SqlType type) {
+        return values()[type.scale()];
+    }
+
+    public SqlType type() {
+        return new OidAliasType(this);
+    }
+}
