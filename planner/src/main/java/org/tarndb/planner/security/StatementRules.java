@@ -1,5 +1,6 @@
 package org.tarndb.planner.security;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -46,6 +47,7 @@ import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.PublishTables;
@@ -117,6 +119,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 DropTag.class);
 
         define(Explain.class, (rules, node) -> rules.check(node.statement()));
+        define(LockTables.class, StatementRules::lock);
         define(Copy.class, StatementRules::copy);
         define(ShowCatalog.class, StatementRules::show);
         define(CheckTable.class, (rules, node) -> rules.requireOwner(ObjectType.TABLE, node.table()));
@@ -189,6 +192,18 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
 
     private void requireCreateBeside(SchemaObject object) {
         user.requireOnSchema(object.name().schema(), Privilege.CREATE);
+    }
+
+    private void lock(LockTables node) {
+        Set<Privilege> sufficient =
+                EnumSet.of(Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE, Privilege.MAINTAIN);
+        if (node.mode().compareTo(LockTables.Mode.ROW_EXCLUSIVE) <= 0) {
+            sufficient.add(Privilege.INSERT);
+        }
+        if (node.mode() == LockTables.Mode.ACCESS_SHARE) {
+            sufficient.add(Privilege.SELECT);
+        }
+        node.tables().stream().flatMap(this::find).forEach(table -> user.requireAny(table, sufficient));
     }
 
     private void copy(Copy node) {

@@ -127,7 +127,11 @@ public final class DefaultSession implements Session {
                     this,
                     parsed,
                     PlannedStatement.of(
-                            UntypedPlan.orThrow(parsed, e), Map.of(), transaction.view(), List.of(), RequiredPrivileges.NONE));
+                            UntypedPlan.orThrow(parsed, e),
+                            Map.of(),
+                            transaction.view(),
+                            List.of(),
+                            RequiredPrivileges.NONE));
         } finally {
             context.close();
         }

@@ -1,7 +1,7 @@
 package org.tarndb.planner.session;
 
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -148,11 +148,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private void authorize(SchemaObject sequence, Privilege... alternatives) {
-        Authorizer user = session.identity().authorizer();
-        if (Arrays.stream(alternatives).noneMatch(privilege -> user.has(sequence, privilege))) {
-            throw Authorizer.denied(sequence);
-        }
-        user.requireOnSchema(sequence.name().schema(), Privilege.USAGE);
+        session.identity().authorizer().requireAny(sequence, List.of(alternatives));
     }
 
     private SequenceDef writable(String name, String function) {

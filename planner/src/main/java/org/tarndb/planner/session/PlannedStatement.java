@@ -51,14 +51,15 @@ record PlannedStatement(
             StatementPlan plan,
             Map<Integer, SqlType> parameterTargets,
             ReadView view,
-            List<SnapshotSource> snapshotSources, RequiredPrivileges privileges) {
+            List<SnapshotSource> snapshotSources,
+            RequiredPrivileges privileges) {
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,
                 Map.copyOf(parameterTargets),
                 new ArrayList<>(1),
                 new ArrayList<>(0),
-privileges,
+                privileges,
                 new ArrayList<>(0),
                 snapshotSources);
         planned.collectAssumptions(plan.operators(), view);

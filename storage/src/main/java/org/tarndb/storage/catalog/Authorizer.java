@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.Collection;
 import java.util.Objects;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -66,6 +67,14 @@ public record Authorizer(Catalog catalog, long userId) {
     public void require(SchemaObject object, Privilege privilege) {
         requireUsage(object);
         if (!has(object, privilege)) {
+            throw denied(object);
+        }
+    }
+
+    /** Requires one of several privileges on an object, and USAGE on its schema. */
+    public void requireAny(SchemaObject object, Collection<Privilege> alternatives) {
+        requireUsage(object);
+        if (alternatives.stream().noneMatch(privilege -> has(object, privilege))) {
             throw denied(object);
         }
     }
