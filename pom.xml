@@ -31,7 +31,12 @@
     <module>extensions/snapshots-s3</module>
     <module>cli</module>
     <module>extensions/snapshots-demo</module>
+    <module>extensions/hibernate</module>
+    <module>extensions/flyway</module>
+    <module>extensions/liquibase</module>
+    <module>extensions/spring-boot</module>
     <module>examples</module>
+    <module>examples/spring-boot</module>
     <module>testing/benchmarks</module>
     <module>testing/conformance</module>
     <module>packaging/bom</module>
@@ -64,6 +69,12 @@
     <parquet.version>1.16.0</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
+
+    <!-- Hibernate and Flyway match Spring Boot. Liquibase 4.33 is the last release under the Apache License. -->
+    <flyway.version>12.11.0</flyway.version>
+    <hibernate.version>7.4.15.Final</hibernate.version>
+    <liquibase.version>4.33.0</liquibase.version>
+    <spring-boot.version>4.2.0</spring-boot.version>
 
     <archunit.version>1.4.1</archunit.version>
     <aws-sdk.version>2.57.8</aws-sdk.version>

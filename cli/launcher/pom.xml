@@ -129,6 +129,16 @@
       </dependencies>
     </profile>
     <profile>
+      <id>spring-boot-example</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-example-spring-boot</artifactId>
+          <version>${tarn.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>benchmarks</id>
       <dependencies>
         <dependency>

@@ -58,7 +58,7 @@ SELECT json_object('a': 1);
 --> ERROR 0A000
 SELECT '1'::jsonb @? '$';
 --> ERROR 0A000
-SELECT jsonb_path_query('1', '$');
+SELECT jsonb_path_query('1', '$ ? (@ > 0)');
 --> ERROR 0A000
 SELECT to_tsvector('a');
 --> ERROR 0A000

@@ -39,6 +39,21 @@ class DocumentationTest {
         assertTrue(Files.isExecutable(script));
     }
 
+    /** A comment of the form {@code <!-- from PATH -->} declares that the next code block is part of a tested file. */
+    @Test
+    void snippetsMatchTheirSources() throws IOException {
+        Pattern snippets = Pattern.compile("<!-- from (\\S+) -->\\s+```\\w+\\R(.*?)```", Pattern.DOTALL);
+        try (Stream<Path> guides = Files.list(ROOT.resolve("docs/guide"))) {
+            for (Path page : guides.toList()) {
+                for (Matcher snippet = snippets.matcher(Files.readString(page)); snippet.find(); ) {
+                    String source =
+                            Files.readString(ROOT.resolve(snippet.group(1))).replaceAll("\\s", "");
+                    assertTrue(source.contains(snippet.group(2).replaceAll("\\s", "")), page + ": " + snippet.group());
+                }
+            }
+        }
+    }
+
     @Test
     void relativeLinksPointToExistingFiles() throws IOException {
         List<String> brokenLinks = new ArrayList<>();

@@ -25,6 +25,7 @@ final class JsonFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
         declareAccess(d);
+        declarePaths(d);
         declareExpansion(d);
         declareTests(d);
         declareEditing(d);
@@ -72,6 +73,31 @@ final class JsonFunctions implements FunctionLibrary {
                 "jsonb_pretty(jsonb) -> text",
                 "Returns indented text.",
                 a -> new JsonWriter(a).pretty(jsonb(a, 0), "\n").result());
+    }
+
+    private static void declarePaths(Declarations d) {
+        String parameters = "(target jsonb, path text, vars jsonb = '{}', silent boolean = false)";
+        d.setReturning(
+                "jsonb_path_query" + parameters + " -> setof jsonb",
+                "Returns the items that a path such as `$.lines[*].price` selects.",
+                a -> SeriesFunctions.rows(query(a).stream()));
+        d.scalar(
+                "jsonb_path_query_array" + parameters + " -> jsonb",
+                "Returns the selected items as an array.",
+                a -> new Json.JsonArray(query(a)));
+        d.scalar(
+                        "jsonb_path_query_first" + parameters + " -> jsonb",
+                        "Returns the first selected item.",
+                        a -> query(a).stream().findFirst().orElse(null))
+                .mayReturnNull();
+        d.scalar(
+                "jsonb_path_exists" + parameters + " -> boolean",
+                "Tests whether a path selects any item.",
+                a -> !query(a).isEmpty());
+    }
+
+    private static List<Json> query(Arguments a) {
+        return JsonPath.query(jsonb(a, 0), a.text(1), jsonb(a, 2), a::checkCancelled);
     }
 
     private static void declareExpansion(Declarations d) {

@@ -9,7 +9,7 @@ final class UnsupportedFunctions {
     /** A name pattern for each feature. */
     private static final Map<String, String> FEATURES = Map.of(
             "jsonpath",
-            "jsonb_path_\\w+|@\\?",
+            "jsonb_path_(match|\\w+_tz)|@\\?",
             "text search",
             "\\w+_ts(vector|query)|ts_(rank|rank_cd|headline)|setweight",
             "text search or jsonpath matching",

@@ -14,11 +14,15 @@ final class Jvm {
 
     static Process start(List<String> options, String classPath, Class<?> mainClass, Object... args)
             throws IOException {
+        return start(options, classPath, mainClass.getName(), args);
+    }
+
+    static Process start(List<String> options, String classPath, String mainClass, Object... args) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
         command.addAll(options);
-        command.addAll(List.of("-cp", classPath, mainClass.getName()));
+        command.addAll(List.of("-cp", classPath, mainClass));
         Arrays.stream(args).map(String::valueOf).forEach(command::add);
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

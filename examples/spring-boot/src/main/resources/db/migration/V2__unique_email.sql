@@ -1,0 +1,1 @@
+CREATE UNIQUE INDEX IF NOT EXISTS customer_email ON customer (lower(email)) ONLINE;

@@ -1,0 +1,70 @@
+package org.tarndb.flyway;
+
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.internal.database.base.Connection;
+import org.flywaydb.core.internal.database.base.Schema;
+import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
+import org.jspecify.annotations.Nullable;
+
+/** The search path and the migration lock of one connection. */
+final class MigrationConnection extends Connection<TarnDatabase> {
+    /** The first half of the advisory lock's key. The second half identifies the history table. */
+    private static final int LOCK_NAMESPACE = "flyway".hashCode();
+
+    MigrationConnection(TarnDatabase database, java.sql.Connection connection) {
+        super(database, connection);
+    }
+
+    @Override
+    public TarnSchema getSchema(String name) {
+        return new TarnSchema(jdbcTemplate, database, name);
+    }
+
+    @Override
+    protected @Nullable TarnSchema doGetCurrentSchema() throws SQLException {
+        String name = getJdbcConnection().getSchema();
+        return name == null ? null : getSchema(name);
+    }
+
+    @Override
+    protected String getCurrentSchemaNameOrSearchPath() throws SQLException {
+        return jdbcTemplate.queryForString("SHOW search_path");
+    }
+
+    @Override
+    @SuppressWarnings("rawtypes")
+    public void changeCurrentSchemaTo(Schema schema) {
+        doChangeCurrentSchemaOrSearchPathTo(schema + ", " + originalSchemaNameOrSearchPath);
+    }
+
+    @Override
+    protected void doChangeCurrentSchemaOrSearchPathTo(String searchPath) {
+        execute("SELECT set_config('search_path', ?, false)", searchPath);
+    }
+
+    /** Holds a session-level lock, because an online index build cannot run inside a transaction. */
+    @Override
+    @SuppressWarnings("rawtypes")
+    public <T> T lock(Table table, Callable<T> action) {
+        int key = table.toString().hashCode();
+        execute("SELECT pg_advisory_lock(?, ?)", LOCK_NAMESPACE, key);
+        try (AutoCloseable unlock = () -> execute("SELECT pg_advisory_unlock(?, ?)", LOCK_NAMESPACE, key)) {
+            return action.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new FlywayException(e);
+        }
+    }
+
+    private void execute(String query, Object... parameters) {
+        try {
+            jdbcTemplate.query(query, row -> row.getString(1), parameters);
+        } catch (SQLException e) {
+            throw new FlywaySqlException("Unable to execute " + query, e);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.tarndb.flyway;
+
+import java.sql.Connection;
+import java.sql.Types;
+import org.flywaydb.core.api.ResourceProvider;
+import org.flywaydb.core.api.configuration.Configuration;
+import org.flywaydb.core.internal.database.base.BaseDatabaseType;
+import org.flywaydb.core.internal.database.base.Database;
+import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
+import org.flywaydb.core.internal.jdbc.StatementInterceptor;
+import org.flywaydb.core.internal.parser.Parser;
+import org.flywaydb.core.internal.parser.ParsingContext;
+import org.tarndb.jdbc.TarnDriver;
+
+/** The plugin through which Flyway discovers Tarn. */
+public final class TarnDatabaseType extends BaseDatabaseType {
+    @Override
+    public String getName() {
+        return "Tarn";
+    }
+
+    @Override
+    public int getNullType() {
+        return Types.NULL;
+    }
+
+    @Override
+    public boolean handlesJDBCUrl(String url) {
+        return url.startsWith("jdbc:tarn:");
+    }
+
+    @Override
+    public String getDriverClass(String url, ClassLoader classLoader) {
+        return TarnDriver.class.getName();
+    }
+
+    @Override
+    public boolean handlesDatabaseProductNameAndVersion(String name, String version, Connection connection) {
+        return name.startsWith(getName());
+    }
+
+    @Override
+    public Database<?> createDatabase(
+            Configuration configuration, JdbcConnectionFactory connections, StatementInterceptor interceptor) {
+        return new TarnDatabase(configuration, connections, interceptor);
+    }
+
+    @Override
+    public Parser createParser(Configuration configuration, ResourceProvider resources, ParsingContext context) {
+        return new MigrationParser(configuration, context);
+    }
+}

@@ -1,0 +1,69 @@
+package org.tarndb.flyway;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.flywaydb.core.internal.database.base.Schema;
+import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+
+/** A schema that Flyway manages. */
+final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
+    TarnSchema(JdbcTemplate jdbcTemplate, TarnDatabase database, String name) {
+        super(jdbcTemplate, database, name);
+    }
+
+    @Override
+    protected boolean doExists() throws SQLException {
+        try (ResultSet schemas = database.getJdbcMetaData().getSchemas(null, pattern())) {
+            return schemas.next();
+        }
+    }
+
+    @Override
+    protected boolean doEmpty() throws SQLException {
+        return objects("TABLE", "VIEW", "SEQUENCE").isEmpty();
+    }
+
+    @Override
+    protected void doCreate() throws SQLException {
+        jdbcTemplate.execute("CREATE SCHEMA IF NOT EXISTS " + this);
+    }
+
+    @Override
+    protected void doDrop() throws SQLException {
+        jdbcTemplate.execute("DROP SCHEMA " + this + " CASCADE");
+    }
+
+    /** Replaces the schema with an empty one. Flyway calls this method in a transaction. */
+    @Override
+    protected void doClean() throws SQLException {
+        doDrop();
+        doCreate();
+    }
+
+    @Override
+    protected TarnTable[] doAllTables() throws SQLException {
+        return objects("TABLE").stream().map(this::getTable).toArray(TarnTable[]::new);
+    }
+
+    @Override
+    public TarnTable getTable(String tableName) {
+        return new TarnTable(jdbcTemplate, database, this, tableName);
+    }
+
+    /** Returns the names of the objects that have one of the JDBC table types. */
+    List<String> objects(String... types) throws SQLException {
+        List<String> names = new ArrayList<>();
+        try (ResultSet tables = database.getJdbcMetaData().getTables(null, pattern(), null, types)) {
+            while (tables.next()) {
+                names.add(tables.getString("TABLE_NAME"));
+            }
+        }
+        return names;
+    }
+
+    private String pattern() {
+        return name.replaceAll("[_%\\\\]", "\\\\$0");
+    }
+}

@@ -1,0 +1,5 @@
+/** The Flyway database plugin. */
+@NullMarked
+package org.tarndb.flyway;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,150 @@
+package org.tarndb.flyway;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
+import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests of Flyway on Tarn. */
+class FlywayTest {
+    private static final String CUSTOMER = "CREATE TABLE customer (id serial PRIMARY KEY, email text, online boolean);";
+
+    private final String url = "jdbc:tarn:mem:" + UUID.randomUUID();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void migratesAndCleansEveryKindOfObject() throws Exception {
+        Flyway flyway = configure(CUSTOMER, """
+                CREATE TYPE mood AS ENUM ('a;b'); CREATE SEQUENCE ticket; /* ; /* ; */ ; */
+                CREATE VIEW emails AS SELECT email AS a$b FROM customer;
+                CREATE INDEX ON customer (id) WHERE online;
+                INSERT INTO customer (email) SELECT $x$;'$$$x$ || e'\\';';
+                """)
+                .schemas("My_Shop", "public")
+                .cleanDisabled(false)
+                .load();
+        for (int run = 0; run < 2; run++) {
+            assertEquals(2, flyway.migrate().migrationsExecuted);
+            assertEquals(0, flyway.migrate().migrationsExecuted);
+            assertEquals(";'$$';", execute("TABLE \"My_Shop\".emails"));
+            flyway.clean();
+            assertNull(execute("SHOW TABLES"));
+        }
+    }
+
+    @Test
+    void requiresBaselineForExistingSchema() throws Exception {
+        execute(CUSTOMER);
+        FluentConfiguration configuration = configure(CUSTOMER, "ALTER TABLE customer ADD name text");
+        assertThrows(FlywayException.class, configuration.load()::migrate);
+        assertEquals(
+                1,
+                configuration
+                        .baselineOnMigrate(true)
+                        .cleanDisabled(false)
+                        .load()
+                        .migrate()
+                        .migrationsExecuted);
+        configuration.load().clean();
+        assertEquals(2, configuration.load().migrate().migrationsExecuted);
+    }
+
+    @Test
+    void undoesFailedMigration() throws Exception {
+        assertUniqueViolation(
+                configure(CUSTOMER + "INSERT INTO customer VALUES (1), (1)").load());
+        assertEquals(1, configure(CUSTOMER).load().migrate().migrationsExecuted);
+    }
+
+    @Test
+    void repairsFailedOnlineBuild() throws Exception {
+        Flyway flyway = configure(
+                        CUSTOMER + "INSERT INTO customer (email) VALUES ('a'), ('a')",
+                        "CREATE UNIQUE INDEX by_email ON customer (email) ONLINE")
+                .load();
+        assertUniqueViolation(flyway);
+        execute("DELETE FROM customer WHERE id = 2");
+        flyway.repair();
+        assertEquals(1, flyway.migrate().migrationsExecuted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-- Comment\nCREATE UNIQUE INDEX IF NOT EXISTS by_email ON customer (email) WHERE email IS NOT NULL online",
+                "CREATE UNIQUE INDEX CONCURRENTLY a ON customer (id); DROP INDEX CONCURRENTLY a; CREATE UNIQUE INDEX CONCURRENTLY ON customer (email)",
+                "ALTER TABLE customer ADD UNIQUE (email) ONLINE; REINDEX TABLE customer ONLINE"
+            })
+    void concurrentStartsBuildIndexWhileWriterIsOpen(String migration) throws Exception {
+        assertEquals(1, migrateConcurrently(configure(CUSTOMER)));
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("BEGIN; INSERT INTO customer (email) VALUES ('a')");
+            assertEquals(1, migrateConcurrently(configure(CUSTOMER, migration)));
+            writer.execute("COMMIT");
+        }
+        assertThrows(
+                SQLIntegrityConstraintViolationException.class,
+                () -> execute("INSERT INTO customer (email) VALUES ('a')"));
+    }
+
+    private static int migrateConcurrently(FluentConfiguration configuration) {
+        Phaser start = new Phaser(4);
+        List<CompletableFuture<Integer>> instances = Stream.generate(configuration::load)
+                .limit(4)
+                .map(flyway -> CompletableFuture.supplyAsync(
+                        () -> {
+                            start.arriveAndAwaitAdvance();
+                            return flyway.migrate().migrationsExecuted;
+                        },
+                        task -> new Thread(task).start()))
+                .toList();
+        return instances.stream().mapToInt(CompletableFuture::join).sum();
+    }
+
+    private static void assertUniqueViolation(Flyway flyway) {
+        String message = assertThrows(FlywayException.class, flyway::migrate).toString();
+        assertTrue(message.contains("23505"), message);
+    }
+
+    private FluentConfiguration configure(String... migrations) throws IOException {
+        for (int i = 0; i < migrations.length; i++) {
+            Files.writeString(directory.resolve("V" + (i + 1) + "__test.sql"), migrations[i]);
+        }
+        return Flyway.configure().dataSource(url, null, null).locations("filesystem:" + directory);
+    }
+
+    /** Executes a statement and returns its first value, if any. */
+    private @Nullable String execute(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            return statement.execute(sql) && statement.getResultSet().next()
+                    ? statement.getResultSet().getString(1)
+                    : null;
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package org.tarndb.hibernate;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.OptimisticLockException;
+import jakarta.persistence.Timeout;
+import java.lang.reflect.Field;
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDateTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hibernate.LockMode;
+import org.hibernate.Session;
+import org.hibernate.SessionFactory;
+import org.hibernate.exception.ConstraintViolationException;
+import org.hibernate.exception.ConstraintViolationException.ConstraintKind;
+import org.hibernate.exception.LockTimeoutException;
+import org.hibernate.tool.schema.spi.SchemaManagementException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.hibernate.Model.Address;
+import org.tarndb.hibernate.Model.Author;
+import org.tarndb.hibernate.Model.Book;
+import org.tarndb.hibernate.Model.CardPayment;
+import org.tarndb.hibernate.Model.Circle;
+import org.tarndb.hibernate.Model.Genre;
+import org.tarndb.hibernate.Model.Sample;
+import org.tarndb.hibernate.Model.Stock;
+import org.tarndb.hibernate.Model.StockId;
+
+/** Tests of Hibernate on Tarn. Each test runs in a transaction that is rolled back. */
+class TarnDialectTest {
+    private static final SessionFactory FACTORY = Model.open("jdbc:tarn:mem:hibernate", "create-drop");
+
+    private final Session session = FACTORY.openSession();
+
+    @BeforeAll
+    static void insertRows() {
+        FACTORY.inTransaction(session -> {
+            Author author = new Author();
+            author.name = "Ada";
+            author.address = new Address("Oslo", 150);
+            author.awards.addAll(List.of("gold", "silver"));
+            session.persist(author);
+            assertEquals("ADA", author.sortName);
+            assertNotNull(author.created);
+            for (int i = 1; i <= 3; i++) {
+                Book book = new Book();
+                book.title = "Book " + i;
+                book.pages = 100 * i;
+                book.price = new BigDecimal("12.50");
+                book.published = LocalDateTime.of(2024, 2, 29, 13, 14, 15);
+                book.tags = List.of("a", "b");
+                book.details = Map.of("sizes", List.of(i, 9));
+                book.genre = Genre.NOVEL;
+                book.summary = "Short";
+                book.author = author;
+                session.persist(book);
+            }
+            session.persist(new CardPayment());
+            session.persist(new Circle());
+        });
+    }
+
+    @AfterAll
+    static void closeFactory() {
+        FACTORY.close();
+    }
+
+    @BeforeEach
+    void begin() {
+        session.beginTransaction();
+    }
+
+    @AfterEach
+    void rollBack() {
+        session.getTransaction().rollback();
+        session.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void storesEveryBasicType(boolean nulls) throws IllegalAccessException {
+        Sample written = new Sample();
+        for (Field field : Sample.class.getDeclaredFields()) {
+            field.set(written, nulls ? null : field.get(written));
+        }
+        session.persist(written);
+        session.flush();
+        session.clear();
+        Sample read = session.find(Sample.class, written.id);
+        for (Field field : Sample.class.getDeclaredFields()) {
+            assertArrayEquals(new Object[] {field.get(written)}, new Object[] {field.get(read)}, field.getName());
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/expressions.txt", delimiterString = "=>", quoteCharacter = '`')
+    void evaluatesExpression(String expression, String expected) {
+        assertEquals(expected, query("select " + expression + " from Book b where b.id = 1"));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/statements.txt", delimiterString = "=>", quoteCharacter = '`')
+    void executesStatements(String statements, String expected) {
+        String[] hql = statements.split(";", -1);
+        for (int i = 0; i < hql.length - 1; i++) {
+            session.createMutationQuery(hql[i]).executeUpdate();
+        }
+        assertEquals(expected, query(hql[hql.length - 1]));
+    }
+
+    private String query(String hql) {
+        return session.createQuery(hql, Object[].class)
+                .getResultStream()
+                .map(Arrays::deepToString)
+                .map(row -> row.substring(1, row.length() - 1))
+                .collect(Collectors.joining("; "));
+    }
+
+    @Test
+    void paginatesWithOptionalParameters() {
+        List<String> titles = session.createQuery("""
+                        select title from Book
+                        where (:title is null or lower(title) like lower(concat('%', :title, '%')))
+                          and (:since is null or published > :since) and genre in :genres order by id""", String.class)
+                .setParameter("title", null)
+                .setParameter("since", null)
+                .setParameter("genres", List.of(Genre.NOVEL))
+                .setFirstResult(1)
+                .setMaxResults(1)
+                .getResultList();
+        assertEquals(List.of("Book 2"), titles);
+        assertEquals(300, session.findMultiple(Book.class, List.of(3L, 1L)).get(0).pages);
+    }
+
+    @Test
+    void upsertsRows() {
+        Stock stock = new Stock();
+        stock.id = new StockId(1, 2);
+        FACTORY.inStatelessTransaction(stateless -> {
+            stateless.upsert(stock);
+            stock.quantity = 7;
+            stateless.upsert(stock);
+        });
+        assertEquals(7, session.find(Stock.class, stock.id).quantity);
+        Author author = session.find(Author.class, 1L);
+        author.name = "Eve";
+        author.biography = "Merged";
+        assertEquals("Merged", query("select biography from Author"));
+    }
+
+    @Test
+    void skipsLockedRows() {
+        assertEquals(1, claim(session).id);
+        assertEquals(2, FACTORY.fromTransaction(TarnDialectTest::claim).id);
+    }
+
+    private static Book claim(Session session) {
+        return session.createQuery("from Book order by id", Book.class)
+                .setHibernateLockMode(LockMode.UPGRADE_SKIPLOCKED)
+                .setMaxResults(1)
+                .getSingleResult();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void reportsLockTimeout(int millis) {
+        session.find(Book.class, 1L, LockModeType.PESSIMISTIC_READ);
+        assertThrows(
+                LockTimeoutException.class,
+                () -> FACTORY.inTransaction(
+                        other -> other.find(Book.class, 1L, LockModeType.PESSIMISTIC_WRITE, Timeout.ms(millis))));
+    }
+
+    @Test
+    void detectsStaleVersion() {
+        session.find(Book.class, 3L).title = "Stale";
+        FACTORY.inTransaction(other -> other.find(Book.class, 3L).summary = "Changed");
+        assertThrows(OptimisticLockException.class, session::flush);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "insert into author (name, created) values ('Ada', now()) | author_name | UNIQUE",
+                "update author set name = null | name | NOT_NULL",
+                "update book set pages = 0 | book_pages | CHECK",
+                "update book set author_id = 99 | book_author | FOREIGN_KEY",
+                "create unique index by_pages on book (pages); update book set pages = 1 | by_pages | UNIQUE"
+            })
+    void namesViolatedConstraint(String sql, String name, ConstraintKind kind) {
+        ConstraintViolationException error = assertThrows(
+                ConstraintViolationException.class,
+                () -> session.createNativeMutationQuery(sql).executeUpdate());
+        assertEquals(name, error.getConstraintName());
+        assertEquals(kind, error.getKind());
+    }
+
+    @Test
+    void namesConstraintViolatedInBatch() {
+        session.persist(new Book());
+        session.persist(new Book());
+        assertEquals(
+                "book_pages",
+                assertThrows(ConstraintViolationException.class, session::flush).getConstraintName());
+    }
+
+    @Test
+    void updatesValidatesTruncatesAndDropsSchema() throws SQLException {
+        String url = "jdbc:tarn:mem:hibernate-schema";
+        try (SessionFactory factory = Model.open(url, "update");
+                Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            factory.inTransaction(other -> other.persist(new CardPayment()));
+            statement.execute("ALTER TABLE book DROP COLUMN title; ALTER TABLE cardpayment ALTER card TYPE varchar(3)");
+            assertThrows(SchemaManagementException.class, factory.getSchemaManager()::validateMappedObjects);
+            Model.open(url, "update").close();
+            factory.getSchemaManager().validateMappedObjects();
+            assertEquals(1, statement.executeUpdate("UPDATE cardpayment SET card = 'longer'"));
+            factory.getSchemaManager().truncateMappedObjects();
+            assertFalse(statement.executeQuery("TABLE payment").next());
+            factory.getSchemaManager().dropMappedObjects(false);
+            assertFalse(statement.executeQuery("SHOW TABLES").next());
+        }
+    }
+}

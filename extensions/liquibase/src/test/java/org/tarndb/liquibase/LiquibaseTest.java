@@ -1,0 +1,169 @@
+package org.tarndb.liquibase;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import liquibase.Liquibase;
+import liquibase.Scope;
+import liquibase.command.CommandScope;
+import liquibase.database.Database;
+import liquibase.database.DatabaseFactory;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.exception.DatabaseException;
+import liquibase.exception.LiquibaseException;
+import liquibase.lockservice.LockService;
+import liquibase.lockservice.LockServiceFactory;
+import liquibase.resource.ClassLoaderResourceAccessor;
+import liquibase.resource.DirectoryResourceAccessor;
+import org.apache.commons.lang3.exception.ExceptionUtils;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests of Liquibase on Tarn. */
+class LiquibaseTest {
+    private static final String TABLES =
+            "SELECT table_name FROM information_schema.tables WHERE table_schema = 'public' ORDER BY 1";
+
+    private final String url = "jdbc:tarn:mem:" + UUID.randomUUID();
+
+    @BeforeAll
+    static void disableAnalytics() {
+        System.setProperty("liquibase.analytics.enabled", "false");
+    }
+
+    @Test
+    @org.junit.jupiter.api.Disabled("needs pg_catalog")
+    void appliesChangeTypesAndDropsAll() throws Exception {
+        update("changes.yaml");
+        assertEquals(List.of("10Ada", "11O'Neil", "100Eve"), query("SELECT id || name FROM person ORDER BY id"));
+        assertEquals(List.of("id"), query("SELECT left(encode(photo, 'escape'), 2) FROM person WHERE id = 100"));
+        command("dropAll").execute();
+        assertEquals(List.of(), query(TABLES));
+    }
+
+    @Test
+    void rollsBackChanges() throws Exception {
+        update("reversible.yaml");
+        command("rollbackCount")
+                .addArgumentValue("changelogFile", "reversible.yaml")
+                .addArgumentValue("count", 1)
+                .execute();
+        assertEquals(List.of("databasechangelog"), query(TABLES));
+    }
+
+    @Test
+    @org.junit.jupiter.api.Disabled("needs pg_catalog")
+    void generatesChangeLogThatRecreatesSchema(@TempDir Path directory) throws Exception {
+        update("reversible.yaml");
+        List<String> columns = query("DESCRIBE person");
+        command("generateChangelog")
+                .addArgumentValue(
+                        "changelogFile", directory.resolve("generated.xml").toString())
+                .execute();
+        command("dropAll").execute();
+        Scope.child(
+                Scope.Attr.resourceAccessor, new DirectoryResourceAccessor(directory), () -> update("generated.xml"));
+        assertEquals(columns, query("DESCRIBE person"));
+        assertEquals(List.of("databasechangelog", "kind", "person", "pet", "roster"), query(TABLES));
+    }
+
+    @Test
+    void undoesFailedChangeSet() throws Exception {
+        Throwable error = assertThrows(LiquibaseException.class, () -> update("failing.sql"));
+        assertEquals(
+                "23505",
+                ExceptionUtils.throwableOfType(error, SQLException.class).getSQLState());
+        assertEquals(List.of("databasechangelog", "kept"), query(TABLES));
+        assertEquals(List.of("1"), query("SELECT id FROM databasechangelog"));
+    }
+
+    @Test
+    void concurrentStartsApplyChangesOnce() throws Exception {
+        CyclicBarrier start = new CyclicBarrier(4);
+        ExecutorService threads = Executors.newCachedThreadPool();
+        Callable<Boolean> instance = () -> {
+            try (Liquibase liquibase = new Liquibase("reversible.yaml", new ClassLoaderResourceAccessor(), connect())) {
+                start.await();
+                liquibase.update();
+                return true;
+            }
+        };
+        List<Future<Boolean>> results = threads.invokeAll(Collections.nCopies(start.getParties(), instance));
+        threads.shutdown();
+        for (Future<Boolean> result : results) {
+            result.get();
+        }
+        assertEquals(List.of("create"), query("SELECT id FROM databasechangelog"));
+    }
+
+    @Test
+    void lockEndsWithItsConnection() throws Exception {
+        try (Database second = connect()) {
+            LockService lock = LockServiceFactory.getInstance().getLockService(second);
+            try (Database first = connect()) {
+                assertTrue(
+                        LockServiceFactory.getInstance().getLockService(first).acquireLock());
+                assertFalse(lock.acquireLock());
+            }
+            assertTrue(lock.acquireLock());
+        }
+    }
+
+    @Test
+    void buildsIndexWhileWriterIsOpen() throws Exception {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("CREATE TABLE customer (email text)");
+            writer.execute("BEGIN; INSERT INTO customer VALUES ('a')");
+            update("online.sql");
+            writer.execute("COMMIT");
+            assertThrows(
+                    SQLIntegrityConstraintViolationException.class,
+                    () -> writer.execute("INSERT INTO customer VALUES ('A')"));
+        }
+    }
+
+    private Database connect() throws SQLException, DatabaseException {
+        return DatabaseFactory.getInstance()
+                .findCorrectDatabaseImplementation(new JdbcConnection(DriverManager.getConnection(url)));
+    }
+
+    private CommandScope command(String name) throws LiquibaseException {
+        return new CommandScope(name).addArgumentValue("url", url).setOutput(OutputStream.nullOutputStream());
+    }
+
+    private void update(String changeLog) throws LiquibaseException {
+        command("update").addArgumentValue("changelogFile", changeLog).execute();
+    }
+
+    private List<String> query(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                ResultSet rows = connection.createStatement().executeQuery(sql)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+}

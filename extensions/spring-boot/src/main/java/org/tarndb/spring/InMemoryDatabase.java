@@ -1,0 +1,30 @@
+package org.tarndb.spring;
+
+import java.sql.Connection;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.tarndb.jdbc.TarnDriver;
+
+/** The default database of an application context. It opens on first use and closes with the context. Thread-safe. */
+final class InMemoryDatabase implements AutoCloseable {
+    private final String url = DataSources.IN_MEMORY_PREFIX + UUID.randomUUID() + ";keep_open=false";
+
+    /** Keeps the database open while the pool has no connections. */
+    private @Nullable Connection connection;
+
+    /** Opens the database if necessary and returns its URL. */
+    synchronized String open() {
+        if (connection == null) {
+            connection = DataSourceUtils.getConnection(new SimpleDriverDataSource(new TarnDriver(), url));
+        }
+        return url;
+    }
+
+    @Override
+    public synchronized void close() {
+        JdbcUtils.closeConnection(connection);
+    }
+}

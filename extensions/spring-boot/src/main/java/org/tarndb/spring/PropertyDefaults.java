@@ -1,0 +1,136 @@
+package org.tarndb.spring;
+
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.jdbc.SchemaManagement;
+import org.springframework.boot.jdbc.SchemaManagementProvider;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+import org.tarndb.jdbc.TarnDriver;
+
+/**
+ * A post-processor that fills in the properties that Spring Boot derives from its fixed list of databases.
+ *
+ * <p>Properties are accessed by name, because most of their modules are optional. The decisions depend on the actual
+ * data sources, which a test or a service connection may have replaced. All of them must be Tarn databases, because
+ * some initialization scripts drop tables.
+ */
+final class PropertyDefaults implements BeanPostProcessor {
+    private static final String DRIVER = TarnDriver.class.getName();
+
+    private final ApplicationContext context;
+
+    PropertyDefaults(ApplicationContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        ConfigurationProperties annotation =
+                AnnotationUtils.getAnnotation(bean.getClass(), ConfigurationProperties.class);
+        if (annotation != null && bean.getClass().getName().startsWith("org.springframework.boot.")) {
+            applyDefaults(annotation.prefix(), new BeanWrapperImpl(bean));
+        }
+        return bean;
+    }
+
+    private void applyDefaults(String prefix, BeanWrapper properties) {
+        switch (prefix) {
+            case "spring.datasource" -> {
+                if (needsUrl((DataSourceProperties) properties.getWrappedInstance())) {
+                    properties.setPropertyValue(
+                            "url", context.getBean(InMemoryDatabase.class).open());
+                }
+                setDriver(properties);
+            }
+            case "spring.flyway", "spring.liquibase" -> setDriver(properties);
+            case "spring.sql.init" -> setInitializationMode(properties, "mode");
+            case "spring.batch.jdbc", "spring.integration.jdbc", "spring.session.jdbc" ->
+                setPlatform(properties, "postgresql");
+            case "spring.quartz.jdbc" -> setPlatform(properties, "postgres");
+            case "spring.jooq" -> setDefault(properties, "sqlDialect", "POSTGRES", this::usesTarn);
+            case "spring.jpa.hibernate" ->
+                setDefault(properties, "ddlAuto", "create-drop", () -> isInMemory() && !isSchemaManaged());
+            case "spring.jpa" -> setJsonMapper(properties);
+            default -> {}
+        }
+    }
+
+    private static boolean needsUrl(DataSourceProperties properties) {
+        return !StringUtils.hasText(properties.getUrl())
+                && properties.getJndiName() == null
+                && properties.getEmbeddedDatabaseConnection() == null
+                && (properties.getDriverClassName() == null || DRIVER.equals(properties.getDriverClassName()));
+    }
+
+    private static void setDriver(BeanWrapper properties) {
+        setDefault(
+                properties,
+                "driverClassName",
+                DRIVER,
+                () -> DataSources.isTarn((String) properties.getPropertyValue("url")));
+    }
+
+    /** Keeps Hibernate from preferring Calcite's Jackson 2, which cannot write {@code java.time} values on its own. */
+    private void setJsonMapper(BeanWrapper properties) {
+        setDefault(
+                properties,
+                "properties[hibernate.type.json_format_mapper]",
+                "jackson3",
+                () -> isPresent("tools.jackson.databind.ObjectMapper")
+                        && isPresent("org.hibernate.type.format.jackson.Jackson3JsonFormatMapper")
+                        && !isPresent("com.fasterxml.jackson.datatype.jsr310.JavaTimeModule"));
+    }
+
+    private boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, context.getClassLoader());
+    }
+
+    private void setPlatform(BeanWrapper properties, String platform) {
+        setDefault(properties, "platform", platform, this::usesTarn);
+        setInitializationMode(properties, "initializeSchema");
+    }
+
+    private void setInitializationMode(BeanWrapper properties, String name) {
+        if (properties.getPropertyValue(name) == DatabaseInitializationMode.EMBEDDED && isInMemory()) {
+            properties.setPropertyValue(name, DatabaseInitializationMode.ALWAYS);
+        }
+    }
+
+    private static void setDefault(BeanWrapper properties, String name, String value, BooleanSupplier condition) {
+        if (properties.getPropertyValue(name) == null && condition.getAsBoolean()) {
+            properties.setPropertyValue(name, value);
+        }
+    }
+
+    private boolean usesTarn() {
+        return dataSources().map(DataSources::url).allMatch(DataSources::isTarn);
+    }
+
+    private boolean isInMemory() {
+        return dataSources().findAny().isPresent()
+                && dataSources().map(DataSources::url).allMatch(url -> url.startsWith(DataSources.IN_MEMORY_PREFIX));
+    }
+
+    private boolean isSchemaManaged() {
+        return context.getEnvironment()
+                        .containsProperty("spring.jpa.properties.jakarta.persistence.schema-generation.database.action")
+                || context.getBeanProvider(SchemaManagementProvider.class).stream()
+                        .flatMap(provider -> dataSources().map(provider::getSchemaManagement))
+                        .anyMatch(SchemaManagement.MANAGED::equals);
+    }
+
+    private Stream<DataSource> dataSources() {
+        return BeanFactoryUtils.beansOfTypeIncludingAncestors(context, DataSource.class).values().stream();
+    }
+}

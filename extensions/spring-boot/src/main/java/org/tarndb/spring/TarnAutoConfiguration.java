@@ -1,0 +1,55 @@
+package org.tarndb.spring;
+
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import javax.sql.DataSource;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.tarndb.micrometer.TarnMetrics;
+
+/** The auto-configuration that gives Tarn the defaults of Spring Boot's built-in embedded databases. */
+@AutoConfiguration
+public final class TarnAutoConfiguration {
+    @Bean
+    InMemoryDatabase tarnInMemoryDatabase() {
+        return new InMemoryDatabase();
+    }
+
+    @Bean
+    static PropertyDefaults tarnPropertyDefaults(ApplicationContext context) {
+        return new PropertyDefaults(context);
+    }
+
+    @Bean
+    static TestDatabaseReplacer tarnTestDatabaseReplacer(Environment environment) {
+        return new TestDatabaseReplacer(environment);
+    }
+
+    @Bean
+    static ExceptionTranslation tarnExceptionTranslation() {
+        return new ExceptionTranslation();
+    }
+
+    @Bean
+    static BatchDatabaseType tarnBatchDatabaseType() {
+        return new BatchDatabaseType();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class MetricsConfiguration {
+        /** Tags the meters of each database with the name of its data source. */
+        @Bean
+        MeterBinder tarnMetrics(ApplicationContext context) {
+            return registry -> context.getBeansOfType(DataSource.class).forEach((name, dataSource) -> {
+                if (DataSources.isTarn(DataSources.url(dataSource))) {
+                    new TarnMetrics(dataSource, Tags.of("name", name)).bindTo(registry);
+                }
+            });
+        }
+    }
+}

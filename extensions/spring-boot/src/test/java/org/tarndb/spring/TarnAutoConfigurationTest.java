@@ -1,0 +1,131 @@
+package org.tarndb.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.SQLDialect;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.quartz.Scheduler;
+import org.quartz.impl.calendar.HolidayCalendar;
+import org.springframework.batch.core.BatchStatus;
+import org.springframework.batch.core.job.Job;
+import org.springframework.batch.core.job.builder.JobBuilder;
+import org.springframework.batch.core.job.parameters.JobParameters;
+import org.springframework.batch.core.launch.JobOperator;
+import org.springframework.batch.core.repository.JobRepository;
+import org.springframework.batch.core.step.builder.StepBuilder;
+import org.springframework.batch.infrastructure.repeat.RepeatStatus;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
+import org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.session.Session;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/** Tests of complete applications. */
+class TarnAutoConfigurationTest {
+    @Test
+    void initializesInMemoryDatabaseForEveryModule() throws Exception {
+        String url;
+        try (ConfigurableApplicationContext context =
+                SpringApplication.run(TestApplication.class, "--spring.quartz.job-store-type=jdbc")) {
+            url = context.getBean(HikariDataSource.class).getJdbcUrl();
+            assertEquals(0, context.getBean(Tickets.class).count());
+            assertEquals(1, context.getBean(Notes.class).count());
+            assertEquals(SQLDialect.POSTGRES, context.getBean(DSLContext.class).dialect());
+            assertTrue(context.getBean(MeterRegistry.class)
+                            .get("tarn.transactions.commits")
+                            .tag("name", "dataSource")
+                            .functionCounter()
+                            .count()
+                    > 0);
+
+            Scheduler scheduler = context.getBean(Scheduler.class);
+            scheduler.addCalendar("holidays", new HolidayCalendar(), false, false);
+            assertEquals(List.of("holidays"), scheduler.getCalendarNames());
+
+            JobRepository repository = context.getBean(JobRepository.class);
+            Job job = new JobBuilder("job", repository)
+                    .start(new StepBuilder("step", repository)
+                            .tasklet(
+                                    (step, chunk) -> RepeatStatus.FINISHED,
+                                    context.getBean(PlatformTransactionManager.class))
+                            .build())
+                    .build();
+            assertEquals(
+                    BatchStatus.COMPLETED,
+                    context.getBean(JobOperator.class)
+                            .start(job, new JobParameters())
+                            .getStatus());
+            assertEquals(
+                    1,
+                    context.getBean(JdbcTemplate.class)
+                            .queryForList("TABLE batch_job_execution")
+                            .size());
+        }
+        assertThrows(SQLException.class, () -> DriverManager.getConnection(url + ";create=false"));
+    }
+
+    @Test
+    void storesHttpSessions() {
+        new WebApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        TarnAutoConfiguration.class,
+                        DataSourceAutoConfiguration.class,
+                        DataSourceTransactionManagerAutoConfiguration.class,
+                        JdbcSessionAutoConfiguration.class,
+                        SessionAutoConfiguration.class))
+                .run(context -> assertStoresAttribute(
+                        (SessionRepository<?>) context.getBean(JdbcIndexedSessionRepository.class)));
+    }
+
+    private static <S extends Session> void assertStoresAttribute(SessionRepository<S> sessions) {
+        S session = sessions.createSession();
+        session.setAttribute("cart", "full");
+        sessions.save(session);
+        assertEquals("full", sessions.findById(session.getId()).getAttribute("cart"));
+    }
+
+    @Test
+    void leavesPersistentDatabaseUninitializedAndClosesIt(@TempDir Path directory) throws IOException {
+        Set<Thread> before = tarnThreads();
+        try (ConfigurableApplicationContext context =
+                SpringApplication.run(TestApplication.class, "--spring.datasource.url=jdbc:tarn:" + directory)) {
+            assertEquals(List.of(), context.getBean(JdbcTemplate.class).queryForList("SHOW TABLES"));
+            assertFalse(before.containsAll(tarnThreads()));
+        }
+        assertTrue(before.containsAll(tarnThreads()));
+        try (FileChannel file = FileChannel.open(directory.resolve("tarn.lock"), StandardOpenOption.WRITE)) {
+            assertNotNull(file.tryLock());
+        }
+    }
+
+    private static Set<Thread> tarnThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("tarn"))
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,2 @@
+CREATE TABLE ticket (id bigserial PRIMARY KEY, code text);
+INSERT INTO ticket (code) VALUES ('migrated');
