@@ -24,7 +24,7 @@ CREATE OR REPLACE VIEW v AS SELECT a FROM w;
 --> ERROR 42P17
 CREATE VIEW x AS SELECT a FROM t WITH CHECK OPTION;
 --> ERROR 0A000
-SELECT * FROM pg_class;
+SELECT * FROM pg_statistic;
 --> ERROR 0A000
 SET standard_conforming_strings = off;
 --> ERROR 0A000

@@ -24,6 +24,11 @@ public final class Identifiers {
         return new Identifier(name, !plain, Position.NONE);
     }
 
+    /** Returns the reserved or the non-reserved keywords in upper case. */
+    public static Set<String> keywords(boolean reserved) {
+        return reserved ? Keywords.reserved() : Keywords.nonReserved();
+    }
+
     public static QualifiedName qualified(List<String> parts) {
         return new QualifiedName(parts.stream().map(Identifiers::of).toList(), Position.NONE);
     }

@@ -27,6 +27,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "exec..",
             "expr",
             "function..",
+            "catalog",
             "vector",
             "api");
 

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.Comparison.ComparisonOperator;
 import org.tarndb.parser.ast.expression.Expression;
@@ -170,7 +171,7 @@ final class OperatorChain {
             return logical(left, logical);
         }
         if (operation instanceof CastOperationContext cast) {
-            return PrimaryBuilder.cast(left, builders.types.type(cast.typeName()), left.position());
+            return new Cast(left, builders.types.type(cast.typeName()), left.position());
         }
         if (operation instanceof ZoneOperationContext zone) {
             return CallBuilder.call(

@@ -20,7 +20,6 @@ import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.FieldSelectionContext;
@@ -114,20 +113,10 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitCast(TarnParser.CastContext context) {
-        return cast(
+        return new Cast(
                 builders.expressions.expression(context.expression()),
                 builders.types.type(context.typeName()),
                 source.position(context));
-    }
-
-    /**
-     * Builds a cast. Tarn has no {@code regclass} type, so that cast becomes a call to the {@code regclass} function,
-     * which checks a relation name.
-     */
-    static Expression cast(Expression operand, TypeName type, Position position) {
-        return type.name().toString().equals("regclass") && !type.array()
-                ? CallBuilder.call("regclass", position, operand)
-                : new Cast(operand, type, position);
     }
 
     @Override

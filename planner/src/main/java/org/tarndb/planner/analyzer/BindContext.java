@@ -37,8 +37,9 @@ public final class BindContext {
     private static final Set<String> STATEFUL_FUNCTIONS =
             Set.of("nextval", "currval", "lastval", "setval", "pg_get_sequence_data", "set_config", "setseed");
 
-    /** The functions that pg_dump qualifies with the schema of their extension. */
-    private static final Set<String> EXTENSION_FUNCTIONS = Set.of("uuid_generate_v4", "gen_random_uuid");
+    /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
+    private static final Set<String> EXTENSION_FUNCTIONS =
+            Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
 
     private final ParameterTypes parameters;
     private final boolean allowsParameters;

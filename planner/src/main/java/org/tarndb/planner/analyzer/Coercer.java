@@ -47,6 +47,10 @@ public final class Coercer {
         if (expr.type().equals(type)) {
             return expr;
         }
+        if (type.kind() == TypeKind.OID_ALIAS) {
+            return Call.of(
+                    type.shortName(), coerce(expr, expr.type().kind().isInteger() ? SqlType.BIGINT : SqlType.TEXT));
+        }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
         }

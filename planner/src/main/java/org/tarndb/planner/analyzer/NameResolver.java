@@ -72,6 +72,9 @@ public record NameResolver(Catalog catalog, SearchPath path) {
             }
         }
         // System views are not in the catalog.
+        if (last.startsWith("pg_")) {
+            return new TableName(Catalog.PG_CATALOG, last);
+        }
         return new TableName(
                 schemas.contains(Catalog.INFORMATION_SCHEMA)
                         ? Catalog.INFORMATION_SCHEMA
@@ -179,7 +182,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (resolved.name().startsWith("pg_")
                 && (name.isSimple() || resolved.schema().equals(Catalog.PG_CATALOG))) {
             return StatementErrors.unsupported("system catalog \"" + name + "\"", name)
-                    .withHint("Use information_schema.");
+                    .withHint("Tarn provides a read-only subset of pg_catalog.");
         }
         List<String> candidates = catalog.objects().stream()
                 .map(SchemaObject::name)

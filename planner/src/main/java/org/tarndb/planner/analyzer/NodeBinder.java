@@ -407,7 +407,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     public Expr visitSlice(Slice node) {
         return context.call(
                 "[:]",
-                List.of(subscripted(node.operand()), index(node.lower(), 1), index(node.upper(), Integer.MAX_VALUE)));
+                List.of(subscripted(node.operand()), index(node.lower(), 0), index(node.upper(), Integer.MAX_VALUE)));
     }
 
     private Expr subscripted(Expression node) {

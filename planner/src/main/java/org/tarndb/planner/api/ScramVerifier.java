@@ -9,6 +9,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /** The values that a server stores to verify a password with SCRAM-SHA-256 (RFC 5802 and RFC 7677). Immutable. */
 public final class ScramVerifier {
@@ -26,8 +28,13 @@ public final class ScramVerifier {
 
     /** Derives the verifier of a non-empty password. As in PostgreSQL, a password that SASLprep rejects is used as is. */
     public static ScramVerifier of(String password, byte[] salt) {
-        byte[] salted = ScramFunctions.saltedPassword(
-                MECHANISM, StringPreparation.POSTGRESQL_PREPARATION, password.toCharArray(), salt, ITERATIONS);
+        byte[] salted;
+        try {
+            salted = ScramFunctions.saltedPassword(
+                    MECHANISM, StringPreparation.POSTGRESQL_PREPARATION, password.toCharArray(), salt, ITERATIONS);
+        } catch (IllegalArgumentException e) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "password is empty after normalization", e);
+        }
         Base64.Encoder base64 = Base64.getEncoder();
         return Objects.requireNonNull(parse("SCRAM-SHA-256$" + ITERATIONS + ":" + base64.encodeToString(salt) + "$"
                 + base64.encodeToString(

@@ -36,7 +36,6 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.Rels;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -88,9 +87,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 version == null ? current : new NameResolver(version.view().catalog(), current.path());
         TableName name = names.resolve(node.name());
         environment.context().references().add(node, name);
-        VirtualTable system = name.schema().equals(Catalog.INFORMATION_SCHEMA)
-                ? compilation.sources().systemViews().byName().get(name.name())
-                : null;
+        VirtualTable system = compilation.sources().systemViews().find(name);
         if (system != null) {
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),

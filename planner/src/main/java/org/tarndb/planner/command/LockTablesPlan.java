@@ -1,7 +1,9 @@
 package org.tarndb.planner.command;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.LockTables;
@@ -10,8 +12,10 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -35,7 +39,7 @@ record LockTablesPlan(LockTables node) implements CommandPlan {
             SchemaObject relation;
             do {
                 relation = resolve(session, name);
-                lock(session, relation);
+                lock(session, relation, session.authorizer());
             } while (resolve(session, name).id() != relation.id());
         }
         return null;
@@ -54,16 +58,29 @@ record LockTablesPlan(LockTables node) implements CommandPlan {
         return relation;
     }
 
-    private void lock(SessionControl session, SchemaObject relation) {
+    private void lock(SessionControl session, SchemaObject relation, Authorizer user) {
+        user.requireAny(relation, sufficientPrivileges());
         session.lock(locksOf(relation), node.nowait());
         if (relation instanceof ViewDef view) {
             view.dependencies().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
                 if (used instanceof TableDef || used instanceof ViewDef) {
-                    lock(session, used);
+                    lock(session, used, user.asOwnerOf(view));
                 }
             });
         }
+    }
+
+    private Set<Privilege> sufficientPrivileges() {
+        Set<Privilege> sufficient =
+                EnumSet.of(Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE, Privilege.MAINTAIN);
+        if (node.mode().compareTo(LockTables.Mode.ROW_EXCLUSIVE) <= 0) {
+            sufficient.add(Privilege.INSERT);
+        }
+        if (node.mode() == LockTables.Mode.ACCESS_SHARE) {
+            sufficient.add(Privilege.SELECT);
+        }
+        return sufficient;
     }
 
     private Map<LockKey, LockMode> locksOf(SchemaObject relation) {

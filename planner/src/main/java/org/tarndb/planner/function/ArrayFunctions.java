@@ -39,14 +39,14 @@ final class ArrayFunctions implements FunctionLibrary {
         d.scalar(
                         "[](anyarray, bigint) -> anyelement",
                         "Implements `array[subscript]`.",
-                        a -> a.integer(1) < 1 || a.integer(1) > array(a, 0).size()
+                        a -> ordinal(a, 1) < 1 || ordinal(a, 1) > array(a, 0).size()
                                 ? null
-                                : array(a, 0).get((int) a.integer(1) - 1))
+                                : array(a, 0).get((int) ordinal(a, 1) - 1))
                 .mayReturnNull();
         d.scalar(
                 "[:](anyarray, bigint, bigint) -> anyarray",
                 "Implements `array[lower:upper]`.",
-                a -> slice(array(a, 0), a.integer(1), a.integer(2)));
+                a -> slice(array(a, 0), ordinal(a, 1), ordinal(a, 2)));
         d.scalar(
                 "@>(anyarray, anyarray) -> boolean",
                 "Tests whether the first array contains all elements of the second.",
@@ -80,19 +80,24 @@ final class ArrayFunctions implements FunctionLibrary {
         d.scalar("cardinality(anyarray) -> integer", "Returns the number of elements.", a ->
                 (long) array(a, 0).size());
         d.scalar(
-                        "array_length array_upper(anyarray, dimension integer) -> integer",
+                        "array_upper(anyarray, dimension integer) -> integer",
+                        "Returns the last subscript, or NULL for an empty array.",
+                        a -> hasDimension(a) ? upperBound(a) : null)
+                .mayReturnNull();
+        d.scalar(
+                        "array_length(anyarray, dimension integer) -> integer",
                         "Returns the length, or NULL for an empty array.",
                         a -> hasDimension(a) ? (long) array(a, 0).size() : null)
                 .mayReturnNull();
         d.scalar(
                         "array_lower(anyarray, dimension integer) -> integer; array_ndims(anyarray) -> integer",
                         "Returns 1, or NULL for an empty array.",
-                        a -> hasDimension(a) ? 1L : null)
+                        a -> hasDimension(a) ? (a.count() == 1 ? 1L : lowerBound(a)) : null)
                 .mayReturnNull();
         d.scalar(
                         "array_dims(anyarray) -> text",
                         "Returns the bounds, such as `[1:3]`.",
-                        a -> hasDimension(a) ? "[1:" + array(a, 0).size() + "]" : null)
+                        a -> hasDimension(a) ? "[" + lowerBound(a) + ":" + upperBound(a) + "]" : null)
                 .mayReturnNull();
         d.scalar(
                         "array_position(anycompatiblearray, anycompatible [, start integer]) -> integer",
@@ -159,6 +164,10 @@ final class ArrayFunctions implements FunctionLibrary {
                 "generate_subscripts(anyarray, dimension integer, reverse boolean = false) -> setof integer",
                 "Returns the subscripts.",
                 ArrayFunctions::subscripts);
+        d.setReturning(
+                "_pg_expandarray(anyarray) -> table(x anyelement, n integer)",
+                "Returns the elements with their positions.",
+                ArrayFunctions::expand);
     }
 
     /** Returns the elements of an array argument, or an empty list if the argument is NULL. */
@@ -170,6 +179,27 @@ final class ArrayFunctions implements FunctionLibrary {
     static int checkLength(long length) {
         ResultSize.check(length * 2 * Long.BYTES);
         return (int) length;
+    }
+
+    private static long lowerBound(Arguments a) {
+        return a.type(0).lowerBound();
+    }
+
+    private static long upperBound(Arguments a) {
+        return lowerBound(a) + array(a, 0).size() - 1;
+    }
+
+    /** Converts a subscript argument to a position that starts at 1. */
+    private static long ordinal(Arguments a, int index) {
+        return a.integer(index) + 1 - lowerBound(a);
+    }
+
+    private static Iterator<@Nullable Object[]> expand(Arguments a) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (Object element : array(a, 0)) {
+            rows.add(new @Nullable Object[] {element, rows.size() + 1L});
+        }
+        return rows.iterator();
     }
 
     private static boolean hasDimension(Arguments a) {
@@ -219,7 +249,7 @@ final class ArrayFunctions implements FunctionLibrary {
         List<@Nullable Object> array = array(a, 0);
         return IntStream.range(0, array.size())
                 .filter(i -> matches(a, array.get(i)))
-                .mapToObj(i -> i + 1L);
+                .mapToObj(i -> i + lowerBound(a));
     }
 
     private static @Nullable Long position(Arguments a) {
@@ -322,6 +352,7 @@ final class ArrayFunctions implements FunctionLibrary {
     private static Iterator<@Nullable Object[]> subscripts(Arguments a) {
         int length = hasDimension(a) ? array(a, 0).size() : 0;
         boolean reverse = a.bool(2);
-        return SeriesFunctions.rows(IntStream.range(0, length).mapToObj(i -> reverse ? (long) length - i : i + 1L));
+        long first = lowerBound(a);
+        return SeriesFunctions.rows(IntStream.range(0, length).mapToObj(i -> first + (reverse ? length - 1 - i : i)));
     }
 }

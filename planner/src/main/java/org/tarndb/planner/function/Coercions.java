@@ -42,6 +42,9 @@ public final class Coercions {
         if (context == Context.EXPLICIT) {
             return Casts.exists(from, to);
         }
+        if (to.kind() == TypeKind.OID_ALIAS) {
+            return Casts.exists(from, to);
+        }
         if (from.kind() != to.kind()) {
             return requiredContext(from.kind(), to.kind()).compareTo(context) <= 0;
         }
@@ -60,7 +63,9 @@ public final class Coercions {
     }
 
     private static Context requiredContext(TypeKind from, TypeKind to) {
-        if (from == TypeKind.UNKNOWN || (from.isCharacter() && to.isCharacter())) {
+        if (from == TypeKind.UNKNOWN
+                || (from.isCharacter() && to.isCharacter())
+                || (from == TypeKind.OID_ALIAS && to == TypeKind.BIGINT)) {
             return Context.IMPLICIT;
         }
         for (List<TypeKind> order : PROMOTIONS) {
@@ -133,7 +138,7 @@ public final class Coercions {
     /** Returns the category of a type, represented by the preferred type of that category. */
     static TypeKind category(SqlType type) {
         TypeKind kind = type.kind();
-        if (kind.isNumeric()) {
+        if (kind.isNumeric() || kind == TypeKind.OID_ALIAS) {
             return TypeKind.DOUBLE_PRECISION;
         }
         if (kind.isDateTime() || kind == TypeKind.TIME) {

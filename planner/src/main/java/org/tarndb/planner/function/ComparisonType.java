@@ -43,6 +43,9 @@ public record ComparisonType(SqlType target) {
             }
             return a.isInteger() && b.isInteger() ? SqlType.BIGINT : SqlType.NUMERIC;
         }
+        if ((a == TypeKind.OID_ALIAS && b.isInteger()) || (b == TypeKind.OID_ALIAS && a.isInteger())) {
+            return SqlType.BIGINT;
+        }
         if (a.isCharacter() && b.isCharacter()) {
             boolean padded = (a == TypeKind.CHAR || b == TypeKind.CHAR) && a != TypeKind.TEXT && b != TypeKind.TEXT;
             return padded ? SqlType.BPCHAR : SqlType.TEXT;

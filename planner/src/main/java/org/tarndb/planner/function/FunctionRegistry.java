@@ -37,6 +37,8 @@ public final class FunctionRegistry {
             new EnumFunctions(),
             new SeriesFunctions(),
             new AggregateFunctions(),
+            new ObjectFunctions(),
+            new PrivilegeFunctions(),
             new AdvisoryLockFunctions());
 
     private static final List<Index> BUILT_IN =

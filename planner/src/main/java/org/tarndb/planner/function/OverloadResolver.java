@@ -226,6 +226,9 @@ final class OverloadResolver {
         if (common == null || !common.isComparable()) {
             throw undefined();
         }
+        if (count(i -> types.get(i).kind() == TypeKind.OID_ALIAS) == 1 && count(this::isUnknown) == 0) {
+            return List.of(SqlType.BIGINT, SqlType.BIGINT);
+        }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;
         List<SqlType> targets = new ArrayList<>();
         for (SqlType type : types) {

@@ -1,22 +1,22 @@
 package org.tarndb.planner.function;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.view.ReadView;
 
 /** A session's access to catalog objects on behalf of SQL functions. Names are SQL text, such as {@code app."T"}. */
 public interface SessionCatalog {
     /** Returns the newest catalog, including the changes of the session's transaction. */
     Catalog catalog();
 
-    /** Returns the schema-qualified name of a table, view, sequence or index, or null if there is none. */
-    @Nullable
-    TableName find(String name);
+    /** Returns the objects of a catalog as {@code pg_catalog} presents them. */
+    PgObjects describe(Catalog catalog);
 
-    /** Returns the SQL text of a name, with its schema if {@code qualified} or if the search path requires it. */
-    String print(TableName name, boolean qualified);
+    /** Returns the newest confirmed data. Reading it does not affect the session's transaction. */
+    ReadView confirmed();
 
     long nextValue(String sequence, Cancellation cancellation);
 
@@ -25,6 +25,10 @@ public interface SessionCatalog {
      * sequence.
      */
     long currentValue(@Nullable String sequence);
+
+    /** Returns the last value of a sequence, or null if it is unused, has been dropped, or the user may not read it. */
+    @Nullable
+    Long lastValue(long sequenceId);
 
     SequencePosition position(String sequence);
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
@@ -45,6 +46,10 @@ public interface SessionServices {
     /** Changes a setting, or resets it if the value is null, and returns its new value. */
     default @Nullable String set(String name, @Nullable String value, boolean local) {
         throw noSession();
+    }
+
+    default List<String> settingNames() {
+        return List.of();
     }
 
     default SessionCatalog catalog() {

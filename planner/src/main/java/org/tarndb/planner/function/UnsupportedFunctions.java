@@ -23,7 +23,7 @@ final class UnsupportedFunctions {
             "geometric types",
             "point|line|lseg|box|polygon|circle",
             "this PostgreSQL function",
-            "pg_\\w+|txid_\\w+|has_\\w+_privilege|format_type|to_reg\\w+|hashtext\\w*|parse_ident"
+            "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*|parse_ident"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
             "XML",
             "xml\\w+|xpath\\w*");

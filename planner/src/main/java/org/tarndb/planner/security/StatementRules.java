@@ -1,6 +1,5 @@
 package org.tarndb.planner.security;
 
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -104,8 +103,8 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         allow(Query.class, Insert.class, Update.class, Delete.class, Merge.class, WithStatement.class);
         // These check the schema, and any referenced table, when they resolve it.
         allow(CreateTable.class, CreateTableAs.class, CreateView.class, CreateSequence.class, CreateEnum.class);
-        // The effects of these depend on the user's privileges, so their executors check them.
-        allow(ChangePrivileges.class, AlterUser.class, DropOwned.class);
+        // The executors of these check each object as they reach it.
+        allow(ChangePrivileges.class, AlterUser.class, DropOwned.class, LockTables.class);
 
         restrict("manage users", CreateUser.class, DropUser.class, ReassignOwned.class);
         restrict("administer the database", SetDatabase.class, Checkpoint.class, Backup.class, Shutdown.class);
@@ -119,7 +118,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 DropTag.class);
 
         define(Explain.class, (rules, node) -> rules.check(node.statement()));
-        define(LockTables.class, StatementRules::lock);
+
         define(Copy.class, StatementRules::copy);
         define(ShowCatalog.class, StatementRules::show);
         define(CheckTable.class, (rules, node) -> rules.requireOwner(ObjectType.TABLE, node.table()));
@@ -192,18 +191,6 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
 
     private void requireCreateBeside(SchemaObject object) {
         user.requireOnSchema(object.name().schema(), Privilege.CREATE);
-    }
-
-    private void lock(LockTables node) {
-        Set<Privilege> sufficient =
-                EnumSet.of(Privilege.UPDATE, Privilege.DELETE, Privilege.TRUNCATE, Privilege.MAINTAIN);
-        if (node.mode().compareTo(LockTables.Mode.ROW_EXCLUSIVE) <= 0) {
-            sufficient.add(Privilege.INSERT);
-        }
-        if (node.mode() == LockTables.Mode.ACCESS_SHARE) {
-            sufficient.add(Privilege.SELECT);
-        }
-        node.tables().stream().flatMap(this::find).forEach(table -> user.requireAny(table, sufficient));
     }
 
     private void copy(Copy node) {

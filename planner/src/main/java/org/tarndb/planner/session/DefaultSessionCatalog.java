@@ -4,23 +4,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.sequence.Sequences;
+import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
 final class DefaultSessionCatalog implements SessionCatalog {
@@ -71,21 +69,13 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     @Override
-    public @Nullable TableName find(String name) {
-        NameResolver names = names();
-        QualifiedName parsed = NameResolver.parse(name);
-        SchemaObject object = names.find(parsed);
-        if (object != null) {
-            return object.kind() == ObjectKind.TYPE ? null : object.name();
-        }
-        TableName index = names.resolveIndex(parsed);
-        return names.catalog().isNameInUse(index) ? index : null;
+    public PgObjects describe(Catalog catalog) {
+        return session.engine().systemViews().describe(catalog);
     }
 
     @Override
-    public String print(TableName name, boolean qualified) {
-        String simple = Identifiers.quote(name.name());
-        return !qualified && name.equals(find(simple)) ? simple : NameResolver.print(name);
+    public ReadView confirmed() {
+        return session.engine().database().confirmed();
     }
 
     @Override
@@ -112,6 +102,17 @@ final class DefaultSessionCatalog implements SessionCatalog {
                             + " is not yet defined in this session");
         }
         return value;
+    }
+
+    @Override
+    public @Nullable Long lastValue(long sequenceId) {
+        Authorizer user = session.identity().authorizer();
+        if (user.catalog().object(sequenceId) instanceof SequenceDef sequence
+                && (user.has(sequence, Privilege.SELECT) || user.has(sequence, Privilege.USAGE))) {
+            SequencePosition position = counters().position(sequence);
+            return position.called() ? position.value() : null;
+        }
+        return null;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,11 @@ final class FunctionServices implements SessionServices {
     @Override
     public @Nullable String setting(String name) {
         return session.setting(name);
+    }
+
+    @Override
+    public List<String> settingNames() {
+        return session.settings().names();
     }
 
     @Override

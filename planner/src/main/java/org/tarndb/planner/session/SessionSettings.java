@@ -145,6 +145,7 @@ final class SessionSettings {
         defineStored("intervalstyle", "postgres", "postgres");
         defineStored("jit", "off", BOOLEAN);
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
+        defineStored("max_index_keys", "32", "32");
         defineStored("row_security", "on", BOOLEAN);
         defineStored("session_replication_role", "origin", "origin");
         defineStored("standard_conforming_strings", "on", "on|true");

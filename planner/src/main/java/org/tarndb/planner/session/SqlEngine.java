@@ -12,6 +12,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.security.ErrorRedaction;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -159,6 +160,10 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the cache of compiled CHECK constraints. */
     TableChecks.Cache checks() {
         return checks;
+    }
+
+    InformationSchema systemViews() {
+        return planner.systemViews();
     }
 
     StatementTimer timer() {

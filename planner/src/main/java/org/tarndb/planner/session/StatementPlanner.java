@@ -133,7 +133,7 @@ final class StatementPlanner {
                 path == SqlEngine.PlanningPath.SIMPLE_FIRST);
     }
 
-    private InformationSchema systemViews() {
+    InformationSchema systemViews() {
         InformationSchema views = systemViews;
         if (views == null) {
             views = new InformationSchema(database);

@@ -4,15 +4,19 @@ import static org.tarndb.storage.type.SqlType.BIGINT;
 import static org.tarndb.storage.type.SqlType.INTEGER;
 import static org.tarndb.storage.type.SqlType.VARCHAR;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -25,6 +29,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Interval;
@@ -41,8 +46,13 @@ import org.tarndb.txn.history.HistoryStatus;
 public final class InformationSchema {
     private static final String YES = "YES";
     private static final String NO = "NO";
+    private static final int CACHED_CATALOGS = 4;
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
+    private final Cache<Catalog, PgObjects> descriptions = Caffeine.newBuilder()
+            .maximumSize(CACHED_CATALOGS)
+            .executor(Runnable::run)
+            .build();
 
     /**
      * Creates the views.
@@ -64,8 +74,27 @@ public final class InformationSchema {
                 name.startsWith("tarn_") && !name.equals("tarn_index_builds") ? view.forAdministrators() : view);
     }
 
-    public Map<String, VirtualTable> byName() {
-        return tables;
+    /** Looks up a view of either system schema. The views of {@code pg_catalog} are created on first use. */
+    public @Nullable VirtualTable find(TableName name) {
+        VirtualTable view = tables.get(name.name());
+        if (view == null && name.schema().equals(Catalog.PG_CATALOG)) {
+            view = PgCatalog.VIEWS.get(name.name());
+        }
+        return view != null && view.qualifiedName().equals(name) ? view : null;
+    }
+
+    /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
+    public PgObjects describe(Catalog catalog) {
+        return descriptions.get(catalog, unused -> {
+            Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
+            Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
+                    .forEach(view -> views.put(
+                            view.qualifiedName(),
+                            view.columns().stream()
+                                    .map(column -> new ColumnDef(column.name(), column.type(), true, null))
+                                    .toList()));
+            return new PgObjects(catalog, views);
+        });
     }
 
     /** Registers a view. The {@code rows} function appends the view's rows to a list. */
@@ -144,8 +173,8 @@ public final class InformationSchema {
                 rows.add(
                         row(database(context), view.name().schema(), view.name().name(), "VIEW"));
             }
-            for (String name : tables.keySet()) {
-                rows.add(row(database(context), Catalog.INFORMATION_SCHEMA, name, "VIEW"));
+            for (VirtualTable view : tables.values()) {
+                rows.add(row(database(context), view.qualifiedName().schema(), view.name(), "VIEW"));
             }
         });
     }

@@ -42,7 +42,7 @@ public final class BuiltinTypes {
             Pattern.compile("point|line|lseg|box|path|polygon|circle|tsvector|tsquery"
                     + "|inet|cidr|macaddr8?|money|(sql)?xml|jsonpath|bit|bit varying|varbit|pg_lsn|[xct]id"
                     + "|timetz|time with time zone|time_with_timezone|(int[48]|num|ts|tstz|date)(multi)?range"
-                    + "|reg(class|type|proc|procedure|config|namespace|role)");
+                    + "|reg(procedure|config)|(int2|oid)vector|aclitem");
 
     static {
         define(TypeKind.BOOLEAN);
@@ -129,6 +129,11 @@ public final class BuiltinTypes {
         }
         TypeKind kind = KINDS.get(name);
         if (kind == null) {
+            for (OidAlias alias : OidAlias.values()) {
+                if (alias.type().shortName().equals(name)) {
+                    return alias.type();
+                }
+            }
             if (UNSUPPORTED.matcher(name).matches()) {
                 throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "type " + name + " is not supported");
             }

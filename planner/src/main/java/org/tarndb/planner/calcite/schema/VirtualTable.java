@@ -4,6 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
 /** A system view, whose rows are computed on each scan. */
@@ -44,6 +46,11 @@ public final class VirtualTable {
         return name;
     }
 
+    /** Returns the name with its schema, which is {@code pg_catalog} for the names that start with {@code pg_}. */
+    public TableName qualifiedName() {
+        return new TableName(name.startsWith("pg_") ? Catalog.PG_CATALOG : Catalog.INFORMATION_SCHEMA, name);
+    }
+
     public List<Column> columns() {
         return columns;
     }
@@ -51,7 +58,10 @@ public final class VirtualTable {
     /** Returns a scan of all columns. */
     public Plan scan(double estimatedRows) {
         Plan scan = new VirtualScan(
-                "information_schema." + name, columns.stream().map(Column::type).toList(), source, estimatedRows);
+                qualifiedName().schema() + "." + name,
+                columns.stream().map(Column::type).toList(),
+                source,
+                estimatedRows);
         return asOf == null ? scan : asOf.wrap(scan);
     }
 }

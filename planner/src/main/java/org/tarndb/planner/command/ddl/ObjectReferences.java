@@ -10,6 +10,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
@@ -140,10 +141,8 @@ class ObjectReferences implements SqlRewriter {
     }
 
     private static Expression withoutCast(Expression argument) {
-        return argument instanceof FunctionCall cast
-                        && cast.name().toString().equals("regclass")
-                        && cast.arguments().size() == 1
-                ? cast.arguments().get(0)
+        return argument instanceof Cast cast && cast.type().builtinName().equals("regclass")
+                ? cast.operand()
                 : argument;
     }
 }

@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
@@ -146,7 +147,8 @@ public final class TableCommands {
                 names.add(new Identifier(result.label(), true, statement.position()));
             }
             SqlType type = ddl.lockType(result.type());
-            if (type.baseType().kind() == TypeKind.OID_ALIAS || type.lowerBound() == 0) {
+            if (statement instanceof CreateTableAs
+                    && (type.baseType().kind() == TypeKind.OID_ALIAS || type.lowerBound() == 0)) {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }

@@ -113,9 +113,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     private List<@Nullable Object[]> describe(Catalog catalog) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         TableName name = new NameResolver(catalog, path).resolve(Objects.requireNonNull(node.name()));
-        VirtualTable systemView = name.schema().equals(Catalog.INFORMATION_SCHEMA)
-                ? new InformationSchema(database).byName().get(name.name())
-                : null;
+        VirtualTable systemView = new InformationSchema(database).find(name);
         if (systemView != null) {
             systemView
                     .columns()

@@ -31,8 +31,12 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new VirtualScanOperator(source.rows(context).iterator(), outputTypes, context);
+        Computed computed = context.shared(this, Computed.class, () -> new Computed(source.rows(context)));
+        return new VirtualScanOperator(computed.rows.iterator(), outputTypes, context);
     }
+
+    /** The rows of one execution, which a correlated subquery scans many times. */
+    private record Computed(Iterable<@Nullable Object[]> rows) {}
 
     private static final class VirtualScanOperator implements Operator {
         private final Iterator<@Nullable Object[]> rows;

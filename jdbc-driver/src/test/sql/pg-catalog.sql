@@ -1,0 +1,169 @@
+CREATE USER catalog_reader;
+CREATE SCHEMA app;
+CREATE TYPE mood AS ENUM ('sad', 'ok');
+CREATE TABLE customer (id serial PRIMARY KEY, name varchar(40) NOT NULL DEFAULT 'n/a', email text UNIQUE, mood mood DEFAULT 'ok', tags text[], active boolean DEFAULT true, created timestamptz(3) DEFAULT now());
+CREATE TABLE orders (id bigint GENERATED ALWAYS AS IDENTITY, line smallint, customer_id int REFERENCES customer ON DELETE CASCADE, quantity int DEFAULT 1 CHECK (quantity > 0), total numeric(10, 2), code char(3), PRIMARY KEY (id, line));
+CREATE TABLE app."Odd name" (u uuid, d date, t time, i interval day to second(2), j jsonb, b bytea, f float8, r real);
+CREATE INDEX orders_total ON orders (total DESC, code) INCLUDE (quantity) WHERE quantity > 1;
+CREATE UNIQUE INDEX customer_lower ON customer (lower(email));
+CREATE VIEW names AS SELECT id, name FROM customer;
+CREATE SEQUENCE ticket START 5 INCREMENT 2;
+COMMENT ON TABLE customer IS 'People';
+COMMENT ON COLUMN customer.name IS 'Full name';
+COMMENT ON TYPE mood IS 'Feelings';
+GRANT SELECT, INSERT ON customer TO catalog_reader;
+GRANT SELECT ON names TO PUBLIC;
+
+-- OID alias types
+SELECT 'customer'::regclass, 'app."Odd name"'::regclass::oid::regclass, 'pg_class'::regclass::oid, 0::regclass, 7::regclass, NULL::regclass;
+--> customer|app."Odd name"|1259|-|7|NULL
+SELECT 'int'::regtype, 'varchar(3)[]'::regtype, 'char'::regtype, '"char"'::regtype, 1184::regtype, 'public.mood[]'::regtype, to_regtype('nothing');
+--> integer|character varying[]|character|"char"|timestamp with time zone|mood[]|NULL
+SELECT 'app'::regnamespace, 'catalog_reader'::regrole, 'pg_catalog.array_in'::regproc, 'orders'::regclass || '!';
+--> app|catalog_reader|array_in|orders!
+SELECT 'nothing'::regtype;
+--> ERROR 42704
+SELECT 'nothing'::regnamespace;
+--> ERROR 3F000
+SELECT oid::regclass FROM pg_class WHERE oid IN ('orders'::regclass, 'customer'::regclass) ORDER BY 1;
+--> customer
+--> orders
+SELECT relname FROM pg_class WHERE oid::regclass IN (SELECT confrelid FROM pg_constraint);
+--> customer
+SELECT relname FROM pg_class WHERE oid = ANY (ARRAY['orders'::regclass]);
+--> orders
+SELECT nextval(oid) FROM pg_class WHERE relname = 'ticket';
+--> 5
+
+-- Relations
+SELECT relname, relkind, relhasindex, relchecks, relhastriggers, pg_table_is_visible(oid), obj_description(oid, 'pg_class') FROM pg_class WHERE relnamespace::regnamespace::text IN ('public', 'app');
+--> Odd name|r|false|0|false|false|NULL
+--> customer_email_key|i|false|0|false|true|NULL
+--> customer_id_seq|S|false|0|false|true|NULL
+--> customer_lower|i|false|0|false|true|NULL
+--> customer_pkey|i|false|0|false|true|NULL
+--> customer|r|true|0|true|true|People
+--> names|v|false|0|false|true|NULL
+--> orders_id_seq|S|false|0|false|true|NULL
+--> orders_pkey|i|false|0|false|true|NULL
+--> orders_total|i|false|0|false|true|NULL
+--> orders|r|true|1|true|true|NULL
+--> ticket|S|false|0|false|true|NULL
+SELECT attname, attnum, attlen, atttypmod, format_type(atttypid, atttypmod), attnotnull, attidentity, pg_get_expr(adbin, adrelid) FROM pg_attribute LEFT JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum) WHERE attnum > 0 AND attrelid::regclass::text IN ('customer', 'orders', 'app."Odd name"', 'customer_lower');
+--> active|6|1|-1|boolean|false|''|true
+--> b|6|-1|-1|bytea|false|''|NULL
+--> code|6|-1|7|character(3)|false|''|NULL
+--> created|7|8|3|timestamp(3) with time zone|false|''|now()
+--> customer_id|3|4|-1|integer|false|''|NULL
+--> d|2|4|-1|date|false|''|NULL
+--> email|3|-1|-1|text|false|''|NULL
+--> f|7|8|-1|double precision|false|''|NULL
+--> id|1|4|-1|integer|true|''|nextval('customer_id_seq'::regclass)
+--> id|1|8|-1|bigint|true|a|NULL
+--> i|4|16|470286338|interval day to second(2)|false|''|NULL
+--> j|5|-1|-1|jsonb|false|''|NULL
+--> line|2|2|-1|smallint|true|''|NULL
+--> lower|1|-1|-1|text|false|''|NULL
+--> mood|4|4|-1|mood|false|''|'ok'::mood
+--> name|2|-1|44|character varying(40)|true|''|'n/a'::character varying
+--> quantity|4|4|-1|integer|false|''|1
+--> r|8|4|-1|real|false|''|NULL
+--> tags|5|-1|-1|text[]|false|''|NULL
+--> total|5|-1|655366|numeric(10,2)|false|''|NULL
+--> t|3|8|-1|time without time zone|false|''|NULL
+--> u|1|16|-1|uuid|false|''|NULL
+SELECT tablename, hasindexes, tableowner = current_user FROM pg_tables WHERE schemaname = 'public';
+--> customer|true|true
+--> orders|true|true
+SELECT viewname FROM pg_views WHERE schemaname = 'public';
+--> names
+SELECT sequencename, data_type, start_value, max_value, increment_by, last_value FROM pg_sequences;
+--> customer_id_seq|integer|1|2147483647|1|NULL
+--> orders_id_seq|bigint|1|9223372036854775807|1|NULL
+--> ticket|bigint|5|9223372036854775807|2|5
+SELECT objid::regclass, refobjid::regclass, refobjsubid, deptype FROM pg_depend JOIN pg_sequence ON seqrelid = objid WHERE refobjsubid > 0;
+--> customer_id_seq|customer|1|a
+--> orders_id_seq|orders|1|i
+
+-- Indexes and constraints
+SELECT * FROM pg_indexes WHERE schemaname = 'public';
+--> public|customer|customer_email_key|NULL|CREATE UNIQUE INDEX customer_email_key ON public.customer USING btree (email)
+--> public|customer|customer_lower|NULL|CREATE UNIQUE INDEX customer_lower ON public.customer USING btree (lower(email))
+--> public|customer|customer_pkey|NULL|CREATE UNIQUE INDEX customer_pkey ON public.customer USING btree (id)
+--> public|orders|orders_pkey|NULL|CREATE UNIQUE INDEX orders_pkey ON public.orders USING btree (id, line)
+--> public|orders|orders_total|NULL|CREATE INDEX orders_total ON public.orders USING btree (total DESC, code) INCLUDE (quantity) WHERE (quantity > 1)
+SELECT indkey, indoption, indkey[0], array_lower(indkey, 1), array_upper(indkey, 1), 5 = ANY (indkey), array_position(indkey, 6::int2), (information_schema._pg_expandarray(indkey)).n FROM pg_index WHERE indrelid = 'orders'::regclass;
+--> 1 2|0 0|1|0|1|false|NULL|1
+--> 1 2|0 0|1|0|1|false|NULL|2
+--> 5 6 4|3 0|5|0|2|true|1|1
+--> 5 6 4|3 0|5|0|2|true|1|2
+--> 5 6 4|3 0|5|0|2|true|1|3
+SELECT conname, contype, conkey, confkey, conindid::regclass, pg_get_constraintdef(oid) FROM pg_constraint WHERE connamespace = 'public'::regnamespace AND contype <> 'n';
+--> customer_email_key|u|{3}|NULL|customer_email_key|UNIQUE (email)
+--> customer_pkey|p|{1}|NULL|customer_pkey|PRIMARY KEY (id)
+--> orders_customer_id_fkey|f|{3}|{1}|customer_pkey|FOREIGN KEY (customer_id) REFERENCES customer(id) ON DELETE CASCADE
+--> orders_pkey|p|{1,2}|NULL|orders_pkey|PRIMARY KEY (id, line)
+--> orders_quantity_check|c|{4}|NULL|-|CHECK ((quantity > 0))
+
+-- Types
+SELECT typname, oid, typarray, typelem, typlen, typcategory, oid::regtype FROM pg_type WHERE oid IN (16, 17, 20, 21, 23, 25, 26, 114, 700, 701, 1007, 1042, 1043, 1082, 1083, 1114, 1184, 1186, 1700, 2205, 2950, 3802);
+--> _int4|1007|0|23|-1|A|integer[]
+--> bool|16|1000|0|1|B|boolean
+--> bpchar|1042|1014|0|-1|S|character
+--> bytea|17|1001|0|-1|U|bytea
+--> date|1082|1182|0|4|D|date
+--> float4|700|1021|0|4|N|real
+--> float8|701|1022|0|8|N|double precision
+--> int2|21|1005|0|2|N|smallint
+--> int4|23|1007|0|4|N|integer
+--> int8|20|1016|0|8|N|bigint
+--> interval|1186|1187|0|16|T|interval
+--> jsonb|3802|3807|0|-1|U|jsonb
+--> json|114|199|0|-1|U|json
+--> numeric|1700|1231|0|-1|N|numeric
+--> oid|26|1028|0|4|N|oid
+--> regclass|2205|2210|0|4|N|regclass
+--> text|25|1009|0|-1|S|text
+--> timestamptz|1184|1185|0|8|D|timestamp with time zone
+--> timestamp|1114|1115|0|8|D|timestamp without time zone
+--> time|1083|1183|0|8|D|time without time zone
+--> uuid|2950|2951|0|16|U|uuid
+--> varchar|1043|1015|0|-1|S|character varying
+SELECT enumtypid::regtype, enumsortorder, enumlabel FROM pg_enum;
+--> mood|1.0|sad
+--> mood|2.0|ok
+SELECT pg_get_function_result(oid), pg_get_function_arguments(oid) FROM pg_proc WHERE proname = 'initcap';
+--> text|text
+
+-- Users and settings
+SELECT rolsuper, rolcanlogin, rolpassword FROM pg_roles WHERE rolname = 'catalog_reader';
+--> false|true|********
+SELECT replace(relacl::text, current_user, 'owner') FROM pg_class WHERE relname IN ('customer', 'names', 'orders');
+--> NULL
+--> {owner=arwdDxtm/owner,=r/owner}
+--> {owner=arwdDxtm/owner,catalog_reader=ar/owner}
+SELECT has_table_privilege('catalog_reader', 'customer', 'DELETE, insert'), has_table_privilege('public', 'customer', 'SELECT'), has_table_privilege('catalog_reader', 'customer', 'SELECT WITH GRANT OPTION');
+--> true|false|false
+SELECT has_table_privilege('customer', 'USAGE');
+--> ERROR 22023
+SET ROLE catalog_reader;
+SELECT has_schema_privilege('public', 'USAGE'), has_schema_privilege('app', 'USAGE'), has_database_privilege(current_database(), 'TEMP');
+--> true|false|true
+SELECT last_value FROM pg_sequences WHERE sequencename = 'ticket';
+--> NULL
+RESET ROLE;
+SELECT setting FROM pg_settings WHERE name = 'default_transaction_isolation';
+--> read committed
+
+-- The views follow the transaction and the search path
+BEGIN;
+CREATE TABLE app.orders (a int);
+SET LOCAL search_path = app, public;
+SELECT oid::regclass, pg_table_is_visible(oid) FROM pg_class WHERE relname = 'orders';
+--> orders|true
+--> public.orders|false
+ROLLBACK;
+SELECT count(*) FROM pg_tables WHERE tablename = 'orders';
+--> 1
+DROP OWNED BY catalog_reader;
+DROP USER catalog_reader;

@@ -1,0 +1,53 @@
+package org.tarndb.planner.catalog;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Precedence;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
+
+/** Stored expressions in the form that PostgreSQL displays. Only the outermost operation is adapted. */
+public final class PgExpressions {
+    private PgExpressions() {}
+
+    /** Returns an expression, with parentheses around an operator unless {@code pretty} is true. */
+    public static String print(String sql, boolean pretty) {
+        try {
+            return pretty || Precedence.of(new SqlParser().parseExpression(sql)) >= Precedence.PRIMARY
+                    ? sql
+                    : "(" + sql + ")";
+        } catch (ParseException e) {
+            // The expressions of an index form a list.
+            return sql;
+        }
+    }
+
+    /** Returns the default or the generation expression of a column, or null if it has neither. */
+    public static @Nullable String defaultOf(ColumnDef column) {
+        String sql = column.isGenerated() ? column.defaultSql() : column.displayedDefault();
+        Expression value = sql == null ? null : new SqlParser().parseExpression(sql);
+        if (value instanceof Literal.BooleanLiteral literal) {
+            return Boolean.toString(literal.value());
+        }
+        return value instanceof Literal.StringLiteral
+                ? sql + "::" + column.type().unconstrained()
+                : sql;
+    }
+
+    /** Returns the ordinals of the columns that an expression uses. */
+    static List<Integer> columnsOf(String sql, TableDef table) {
+        Set<Integer> ordinals = new LinkedHashSet<>();
+        SqlPrinter.print(new SqlParser().parseExpression(sql), name -> {
+            ordinals.add(table.ordinalOf(name.text()));
+            return name;
+        });
+        return List.copyOf(ordinals);
+    }
+}

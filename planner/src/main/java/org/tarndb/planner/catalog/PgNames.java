@@ -1,0 +1,104 @@
+package org.tarndb.planner.catalog;
+
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
+
+/** Conversions between objects and the names that denote them under a search path. */
+public record PgNames(PgObjects objects, SearchPath path) {
+    /** Returns the schemas to search, including the implicit ones. */
+    public static List<String> lookupOrder(SearchPath path, Catalog catalog) {
+        List<String> schemas = new ArrayList<>(path.lookupOrder(catalog));
+        if (!schemas.contains(Catalog.PG_CATALOG)) {
+            schemas.add(schemas.indexOf(path.temporarySchema()) == 0 ? 1 : 0, Catalog.PG_CATALOG);
+        }
+        return schemas;
+    }
+
+    public static String qualified(TableName name) {
+        return quote(name.schema()) + "." + quote(name.name());
+    }
+
+    /** Splits a name that has at most {@code maxParts} parts, or throws INVALID_NAME. */
+    public static List<String> split(String text, int maxParts) {
+        List<String> parts = Identifiers.split(text, '.');
+        if (parts == null
+                || parts.isEmpty()
+                || parts.size() > maxParts
+                || (parts.size() == 3 && !parts.get(0).equals(Catalog.SQL_NAME))) {
+            throw new TarnException(ErrorCode.INVALID_NAME, "invalid name syntax: \"" + text + "\"");
+        }
+        return parts;
+    }
+
+    private <T> @Nullable T find(List<String> parts, Function<TableName, @Nullable T> lookup) {
+        int last = parts.size() - 1;
+        for (String schema :
+                last == 0 ? lookupOrder(path, objects.catalog()) : List.of(path.expand(parts.get(last - 1)))) {
+            T found = lookup.apply(new TableName(schema, parts.get(last)));
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    public @Nullable PgRelation findRelation(String text) {
+        return find(split(text, 3), objects::relation);
+    }
+
+    public @Nullable PgType findType(String text) {
+        if (text.endsWith("[]")) {
+            PgType element = findType(text.substring(0, text.indexOf("[]")));
+            return element == null ? null : objects.type(element.arrayOid());
+        }
+        // Without quotes, "char" is the SQL type and not PostgreSQL's one-byte type.
+        List<String> parts = text.equalsIgnoreCase("char") ? null : Identifiers.split(text, '.');
+        PgType named = parts == null || parts.isEmpty() ? null : find(parts, objects::type);
+        SqlType builtin = named == null ? BuiltinTypes.parse(text.strip()) : null;
+        return builtin == null ? named : objects.type(TypeOids.of(builtin));
+    }
+
+    /** Returns whether a relation can be named without its schema. */
+    public boolean isVisible(TableName relation) {
+        PgRelation found = find(List.of(relation.name()), objects::relation);
+        return found != null && found.name().equals(relation);
+    }
+
+    public boolean isVisible(PgType type) {
+        return type.equals(find(List.of(type.name().name()), objects::type));
+    }
+
+    public String printRelation(TableName name) {
+        return isVisible(name) ? quote(name.name()) : qualified(name);
+    }
+
+    /** Returns the SQL name of a type with a modifier, or without one if it is null. */
+    public String printType(PgType type, @Nullable Long modifier) {
+        if (type.element() != null) {
+            return printType(type.element(), modifier) + "[]";
+        }
+        String name = type.name().name();
+        if (type.definition() != null) {
+            return isVisible(type) ? quote(name) : qualified(type.name());
+        }
+        if (!name.equals(type.type().shortName())) {
+            return name.equals("char") ? "\"char\"" : name;
+        }
+        return modifier == null
+                ? type.type().toString().replace("bpchar", "character")
+                : TypeOids.withModifier(type.type(), modifier.intValue()).toString();
+    }
+}

@@ -1,0 +1,152 @@
+package org.tarndb.planner.catalog;
+
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.type.TypeOids;
+
+/**
+ * A table, view, sequence or index.
+ *
+ * @param object the object itself, the table of an index, or null for a system view
+ * @param index the definition of an index or primary key, or null
+ */
+public record PgRelation(
+        long oid,
+        TableName name,
+        List<ColumnDef> columns,
+        @Nullable SchemaObject object,
+        @Nullable IndexDef index) {
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\([^()]*\\)");
+
+    static PgRelation of(SchemaObject object) {
+        return new PgRelation(TypeOids.ofObject(object.id()), object.name(), object.columns(), object, null);
+    }
+
+    static PgRelation ofPrimaryKey(TableDef table) {
+        List<IndexColumn> key = table.primaryKey().stream()
+                .map(ordinal -> new IndexColumn(ordinal, false, false))
+                .toList();
+        return of(
+                table,
+                new IndexDef(
+                        ForeignKeyDef.PRIMARY_KEY,
+                        table.primaryKeyName(),
+                        table.id(),
+                        key,
+                        true,
+                        true,
+                        IndexState.ACTIVE));
+    }
+
+    static PgRelation of(TableDef table, IndexDef index) {
+        List<ColumnDef> columns = new ArrayList<>();
+        for (int ordinal : ordinals(index)) {
+            int part = columns.size();
+            if (ordinal == IndexColumn.EXPRESSION) {
+                Matcher call = CALL.matcher(
+                        Objects.requireNonNull(index.columns().get(part).expression()));
+                columns.add(new ColumnDef(
+                        call.matches() ? call.group(1) : "expr",
+                        table.indexCodec(index).part(part).type(),
+                        true,
+                        null));
+            } else {
+                ColumnDef column = table.columns().get(ordinal);
+                columns.add(new ColumnDef(column.name(), column.type(), true, null));
+            }
+        }
+        return new PgRelation(
+                indexOid(table.id(), index.id()),
+                new TableName(table.name().schema(), index.name()),
+                columns,
+                table,
+                index);
+    }
+
+    static long indexOid(long tableId, long indexId) {
+        return indexId == ForeignKeyDef.PRIMARY_KEY ? TypeOids.ofObject(tableId) + 1 : TypeOids.ofObject(indexId);
+    }
+
+    /** Returns the table columns of an index's key parts and included columns, with -1 for an expression. */
+    public static List<Integer> ordinals(IndexDef index) {
+        return Stream.concat(index.columns().stream().map(IndexColumn::ordinal), index.shape().included().stream())
+                .toList();
+    }
+
+    /** Returns {@code pg_class.relkind}. */
+    public char kind() {
+        if (object instanceof TableDef) {
+            return index == null ? 'r' : 'i';
+        }
+        return object instanceof SequenceDef ? 'S' : 'v';
+    }
+
+    /** Returns the table of a relation that is a table or an index. */
+    public TableDef table() {
+        return (TableDef) Objects.requireNonNull(object);
+    }
+
+    public IndexDef requireIndex() {
+        return Objects.requireNonNull(index);
+    }
+
+    public boolean isPrimaryKey() {
+        return index != null && index.id() == ForeignKeyDef.PRIMARY_KEY;
+    }
+
+    /** Returns the column name or expression at a zero-based position of an index. */
+    public String indexColumn(int position) {
+        List<IndexColumn> key = requireIndex().columns();
+        String sql = position < key.size() ? key.get(position).expression() : null;
+        if (sql == null) {
+            return quote(columns.get(position).name());
+        }
+        return CALL.matcher(sql).matches() ? sql : "(" + sql + ")";
+    }
+
+    /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */
+    public String indexDefinition(PgNames names, boolean pretty) {
+        IndexShape shape = requireIndex().shape();
+        return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + quote(name.name()) + " ON "
+                + (pretty ? names.printRelation(table().name()) : PgNames.qualified(table().name())) + " USING btree "
+                + IntStream.range(0, shape.columns().size())
+                        .mapToObj(this::keyPart)
+                        .collect(Collectors.joining(", ", "(", ")"))
+                + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included()))
+                + (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
+                + (shape.predicate() == null ? "" : " WHERE " + PgExpressions.print(shape.predicate(), pretty));
+    }
+
+    private String keyPart(int position) {
+        IndexColumn part = requireIndex().columns().get(position);
+        String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
+        return indexColumn(position)
+                + (part.descending() ? " DESC" : "")
+                + (part.nullsFirst() == part.descending() ? "" : nulls);
+    }
+
+    static String columnList(TableDef table, List<Integer> ordinals) {
+        return ordinals.stream()
+                .map(ordinal -> quote(table.columns().get(ordinal).name()))
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+}

@@ -1,0 +1,213 @@
+package org.tarndb.planner.system;
+
+import static org.tarndb.planner.system.ViewBuilder.view;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgExpressions;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.system.ViewBuilder.Scan;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+
+/** The views of {@code pg_catalog} that describe tables, views, sequences and their columns. */
+final class PgRelationViews {
+    static final NamedOid HEAP = new NamedOid(2, "heap");
+    static final NamedOid BTREE = new NamedOid(403, "btree");
+
+    private record Attribute(long relationOid, int number, ColumnDef column) {
+        SqlType type() {
+            return column.type();
+        }
+
+        boolean hasDefault() {
+            return column.defaultSql() != null && !column.isIdentity();
+        }
+    }
+
+    private PgRelationViews() {}
+
+    static List<ViewBuilder<?>> all() {
+        return List.of(classes(), attributes(), defaults(), tables(), views(), sequence(), sequences());
+    }
+
+    private static ViewBuilder<?> classes() {
+        return view("pg_class", scan -> scan.objects().relations())
+                .column("oid oid", PgRelation::oid)
+                .column("relname name", r -> r.name().name())
+                .column("relnamespace oid", (r, scan) -> scan.schemaOid(r.name()))
+                .constants("reltype oid=0, reloftype oid=0")
+                .column("relowner oid", (r, scan) -> scan.ownerOid(r.object()))
+                .column("relam oid", r -> switch (r.kind()) {
+                    case 'r' -> HEAP.oid();
+                    case 'i' -> BTREE.oid();
+                    default -> 0L;
+                })
+                .constants("relfilenode oid=0, reltablespace oid=0, relpages int4=0")
+                .column("reltuples float4", PgRelationViews::rowCount)
+                .constants("relallvisible int4=0, reltoastrelid oid=0")
+                .column("relhasindex bool", PgRelationViews::hasIndex)
+                .constants("relisshared bool=f")
+                .column("relpersistence text", r -> r.name().isTemporary() ? 't' : 'p')
+                .column("relkind text", PgRelation::kind)
+                .column("relnatts int2", r -> r.columns().size())
+                .column(
+                        "relchecks int2",
+                        r -> r.kind() == 'r' ? r.table().checks().size() : 0)
+                .constants("relhasrules bool=f")
+                .column("relhastriggers bool", PgRelationViews::hasForeignKeys)
+                .constants(
+                        "relhassubclass bool=f, relrowsecurity bool=f, relforcerowsecurity bool=f, relispopulated bool=t")
+                .column("relreplident text", r -> r.kind() == 'r' ? 'd' : 'n')
+                .constants("relispartition bool=f")
+                .column(
+                        "relacl text[]",
+                        (r, scan) -> r.object() == null || r.index() != null
+                                ? null
+                                : scan.objects().aclItems(ObjectAddress.of(r.object())))
+                .column("reloptions text[]", PgRelationViews::options)
+                .constants("relpartbound text");
+    }
+
+    private static double rowCount(PgRelation relation, Scan scan) {
+        return relation.object() instanceof TableDef table
+                ? (float) scan.context().view().table(table).estimate(KeyRange.all())
+                : -1;
+    }
+
+    private static boolean hasIndex(PgRelation relation) {
+        return relation.kind() == 'r'
+                && (relation.table().hasPrimaryKey()
+                        || !relation.table().indexes().stream().allMatch(IndexDef::isOwnedByForeignKey));
+    }
+
+    /** PostgreSQL enforces foreign keys with triggers, so psql looks for them only if a table has triggers. */
+    private static boolean hasForeignKeys(PgRelation relation, Scan scan) {
+        return relation.kind() == 'r'
+                && !(relation.table().foreignKeys().isEmpty()
+                        && scan.objects()
+                                .catalog()
+                                .referencesTo(relation.table().id())
+                                .isEmpty());
+    }
+
+    private static @Nullable List<String> options(PgRelation relation) {
+        return relation.kind() != 'r' || relation.table().options().isEmpty()
+                ? null
+                : relation.table().options().entrySet().stream()
+                        .map(option -> option.getKey().toLowerCase(Locale.ROOT) + "=" + option.getValue())
+                        .toList();
+    }
+
+    private static Stream<Attribute> allAttributes(Scan scan) {
+        return scan.objects()
+                .relations()
+                .flatMap(r -> IntStream.range(0, r.columns().size())
+                        .mapToObj(i -> new Attribute(r.oid(), i + 1, r.columns().get(i))));
+    }
+
+    private static ViewBuilder<?> attributes() {
+        return view("pg_attribute", PgRelationViews::allAttributes)
+                .column("attrelid oid", Attribute::relationOid)
+                .column("attname name", a -> a.column.name())
+                .column("atttypid oid", a -> TypeOids.of(a.type()))
+                .column("attlen int2", a -> TypeOids.length(a.type()))
+                .column("attnum int2", Attribute::number)
+                .column("atttypmod int4", a -> TypeOids.modifier(a.type()))
+                .column("attndims int2", a -> a.type().kind() == TypeKind.ARRAY ? 1 : 0)
+                .column("attstorage text", a -> PgTypeViews.storage(a.type()))
+                .constants("attcompression text=")
+                .column("attnotnull bool", a -> !a.column.nullable())
+                .column("atthasdef bool", Attribute::hasDefault)
+                .column("attidentity text", a -> switch (a.column.generation()) {
+                    case IDENTITY_ALWAYS -> "a";
+                    case IDENTITY_BY_DEFAULT -> "d";
+                    default -> "";
+                })
+                .column("attgenerated text", a -> a.column.isGenerated() ? "s" : "")
+                .constants("attisdropped bool=f, attislocal bool=t, attinhcount int2=0")
+                .column("attcollation oid", a -> PgTypeViews.collation(a.type()))
+                .constants("attstattarget int2, attacl text[], attoptions text[], attfdwoptions text[]");
+    }
+
+    private static ViewBuilder<?> defaults() {
+        return view("pg_attrdef", scan -> allAttributes(scan).filter(Attribute::hasDefault))
+                .column("oid oid", a -> PgObjects.hashedOid(a.relationOid, a.column.name()))
+                .column("adrelid oid", Attribute::relationOid)
+                .column("adnum int2", Attribute::number)
+                .column("adbin text", a -> PgExpressions.defaultOf(a.column));
+    }
+
+    /** Starts a view such as {@code pg_tables}, whose first columns are the schema, the name and the owner. */
+    private static ViewBuilder<PgRelation> listOf(String noun, char kind) {
+        return view("pg_" + noun + "s", scan -> scan.objects().relations(kind))
+                .column("schemaname name", r -> r.name().schema())
+                .column(noun + "name name", r -> r.name().name())
+                .column(noun + "owner name", (r, scan) -> scan.ownerName(r.object()));
+    }
+
+    private static ViewBuilder<?> tables() {
+        return listOf("table", 'r')
+                .constants("tablespace name")
+                .column("hasindexes bool", PgRelationViews::hasIndex)
+                .constants("hasrules bool=f")
+                .column("hastriggers bool", PgRelationViews::hasForeignKeys)
+                .constants("rowsecurity bool=f");
+    }
+
+    private static ViewBuilder<?> views() {
+        return listOf("view", 'v')
+                .column("definition text", r -> r.object() instanceof ViewDef view ? view.sql() : null);
+    }
+
+    private static SequenceOptions optionsOf(PgRelation sequence) {
+        return ((SequenceDef) Objects.requireNonNull(sequence.object())).options();
+    }
+
+    private static ViewBuilder<?> sequence() {
+        return view("pg_sequence", scan -> scan.objects().relations('S'))
+                .column("seqrelid oid", PgRelation::oid)
+                .column("seqtypid oid", s -> TypeOids.of(optionsOf(s).type()))
+                .column("seqstart int8", s -> optionsOf(s).start())
+                .column("seqincrement int8", s -> optionsOf(s).increment())
+                .column("seqmax int8", s -> optionsOf(s).max())
+                .column("seqmin int8", s -> optionsOf(s).min())
+                .column("seqcache int8", s -> optionsOf(s).cache())
+                .column("seqcycle bool", s -> optionsOf(s).cycle());
+    }
+
+    private static ViewBuilder<?> sequences() {
+        return listOf("sequence", 'S')
+                .column(
+                        "data_type regtype",
+                        s -> new NamedOid(
+                                TypeOids.of(optionsOf(s).type()),
+                                optionsOf(s).type().toString()))
+                .column("start_value int8", s -> optionsOf(s).start())
+                .column("min_value int8", s -> optionsOf(s).min())
+                .column("max_value int8", s -> optionsOf(s).max())
+                .column("increment_by int8", s -> optionsOf(s).increment())
+                .column("cycle bool", s -> optionsOf(s).cycle())
+                .column("cache_size int8", s -> optionsOf(s).cache())
+                .column(
+                        "last_value int8",
+                        (s, scan) -> scan.services()
+                                .catalog()
+                                .lastValue(Objects.requireNonNull(s.object()).id()));
+    }
+}

@@ -1,0 +1,145 @@
+package org.tarndb.planner.system;
+
+import static org.tarndb.planner.system.ViewBuilder.view;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.PgFunctions;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+
+/** The views of {@code pg_catalog} that describe types and functions. */
+final class PgTypeViews {
+    static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
+
+    private static final long ANYELEMENT_OID = 2283;
+
+    private record Label(long typeOid, int position, String text) {}
+
+    private PgTypeViews() {}
+
+    static List<ViewBuilder<?>> all() {
+        return List.of(types(), enums(), functions());
+    }
+
+    private static ViewBuilder<?> types() {
+        return view("pg_type", scan -> scan.objects().types())
+                .column("oid oid", PgType::oid)
+                .column("typname name", t -> t.name().name())
+                .column("typnamespace oid", (t, scan) -> scan.schemaOid(t.name()))
+                .column("typowner oid", (t, scan) -> scan.ownerOid(t.definition()))
+                .column("typlen int2", PgType::length)
+                .column("typbyval bool", t -> t.length() > 0 && t.length() <= Long.BYTES)
+                .column("typtype text", t -> switch (category(t.type())) {
+                    case 'E' -> 'e';
+                    case 'P', 'X' -> 'p';
+                    default -> 'b';
+                })
+                .column("typcategory text", t -> category(t.type()))
+                .constants("typisdefined bool=t")
+                .column("typdelim text", t -> ',')
+                .constants("typrelid oid=0")
+                .column(
+                        "typelem oid",
+                        t -> t.element() == null ? 0 : t.element().oid())
+                .column("typarray oid", PgType::arrayOid)
+                .column("typinput regproc", t -> t.element() == null ? new NamedOid(0, "-") : PgFunctions.ARRAY_IN)
+                .column("typstorage text", t -> storage(t.type()))
+                .constants("typnotnull bool=f, typbasetype oid=0, typtypmod int4=-1, typndims int4=0")
+                .column("typcollation oid", t -> collation(t.type()))
+                .constants("typdefault text, typacl text[]");
+    }
+
+    private static char category(SqlType type) {
+        return switch (type.kind()) {
+            case BOOLEAN -> 'B';
+            case CHAR, VARCHAR, TEXT -> 'S';
+            case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> 'D';
+            case INTERVAL -> 'T';
+            case BYTEA, UUID, JSON, JSONB -> 'U';
+            case ENUM -> 'E';
+            case ARRAY -> 'A';
+            case ROW -> 'P';
+            case UNKNOWN -> 'X';
+            default -> 'N';
+        };
+    }
+
+    /** Returns PostgreSQL's default storage mode for a type. */
+    static char storage(SqlType type) {
+        if (TypeOids.length(type) > 0) {
+            return 'p';
+        }
+        return type.kind() == TypeKind.DECIMAL ? 'm' : 'x';
+    }
+
+    static long collation(SqlType type) {
+        return type.baseType().kind().isCharacter() ? DEFAULT_COLLATION.oid() : 0;
+    }
+
+    private static ViewBuilder<?> enums() {
+        return view(
+                        "pg_enum",
+                        scan -> scan.objects().catalog().objects(TypeDef.class).stream()
+                                .flatMap(PgTypeViews::labels))
+                .column("oid oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
+                .column("enumtypid oid", Label::typeOid)
+                .column("enumsortorder float4", label -> (double) label.position)
+                .column("enumlabel name", Label::text);
+    }
+
+    private static Stream<Label> labels(TypeDef type) {
+        List<String> labels = type.definition().labels();
+        return IntStream.range(0, labels.size())
+                .mapToObj(i -> new Label(TypeOids.of(type.type()), i + 1, labels.get(i)));
+    }
+
+    private static ViewBuilder<?> functions() {
+        return view("pg_proc", scan -> PgFunctions.byOid().entrySet().stream())
+                .column("oid oid", Map.Entry::getKey)
+                .column("proname name", f -> f.getValue().name())
+                .constants("pronamespace oid=11, proowner oid=10, prolang oid=12")
+                .column("prokind text", f -> kind(f.getValue().name()))
+                .constants("prosecdef bool=f, proleakproof bool=f")
+                .column("proretset bool", f -> f.getValue().returnsRows())
+                .constants("provolatile text, proparallel text")
+                .column("pronargs int2", f -> f.getValue().parameters().size())
+                .column("prorettype oid", f -> resultOid(f.getValue().results()))
+                .column(
+                        "proargtypes text",
+                        f -> f.getValue().parameters().stream()
+                                .map(parameter -> Long.toString(typeOid(parameter)))
+                                .collect(Collectors.joining(" ")))
+                .constants("proallargtypes oid[], proargmodes text[], proargnames text[], prosrc text, proacl text[]");
+    }
+
+    private static char kind(String function) {
+        if (FunctionRegistry.hasKind(function, FunctionDefinition.Kind.WINDOW)) {
+            return 'w';
+        }
+        return FunctionRegistry.hasKind(function, FunctionDefinition.Kind.AGGREGATE)
+                        || FunctionRegistry.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
+                ? 'a'
+                : 'f';
+    }
+
+    private static long resultOid(List<FunctionInfo.Value> results) {
+        return results.size() == 1 ? typeOid(results.get(0)) : TypeOids.of(SqlType.row(List.of()));
+    }
+
+    private static long typeOid(FunctionInfo.Value value) {
+        return value.type() == null ? ANYELEMENT_OID : TypeOids.of(value.type());
+    }
+}

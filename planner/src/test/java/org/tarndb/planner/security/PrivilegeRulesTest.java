@@ -1,0 +1,342 @@
+package org.tarndb.planner.security;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.reflect.Method;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.statement.StatementVisitor;
+import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.ScramVerifier;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** Tests what a user without privileges can run and see. {@code privileges.sql} compares GRANT with PostgreSQL. */
+class PrivilegeRulesTest {
+    /** Statements that need no privilege, in an order in which they succeed. */
+    private static final String ALLOWED = """
+            BEGIN
+            SET TRANSACTION READ WRITE
+            SAVEPOINT p
+            RELEASE p
+            SET CONSTRAINTS ALL DEFERRED
+            ROLLBACK
+            COMMIT
+            SET SCHEMA 'public'
+            SET statement_timeout = 0
+            SHOW ALL
+            SHOW TABLES
+            ANALYZE t
+            CREATE EXTENSION pgcrypto
+            ALTER USER eve PASSWORD 'new'
+            SELECT * FROM pg_class
+            """;
+
+    private static final String DENIED = """
+            SELECT * FROM t WHERE id = 1
+            TABLE v
+            SELECT * FROM s
+            SELECT nextval('s')
+            SELECT setval('s', 1)
+            SELECT * FROM pg_get_sequence_data('s')
+            SELECT * FROM information_schema.tarn_transactions
+            SELECT * FROM information_schema.tarn_locks
+            SELECT * FROM information_schema.tarn_database
+            SELECT set_config('role', 'tarn', false)
+            SET SESSION AUTHORIZATION tarn
+            INSERT INTO t VALUES (2)
+            UPDATE t SET secret = ''
+            DELETE FROM t
+            MERGE INTO t USING (VALUES (1)) o ON true WHEN MATCHED THEN DO NOTHING
+            WITH o AS (SELECT 1) DELETE FROM t
+            TRUNCATE t
+            LOCK t
+            COPY t FROM STDIN
+            COPY t TO STDOUT
+            COPY (SELECT 1) TO 'target/denied'
+            EXPLAIN SELECT * FROM t
+            EXPLAIN ANALYZE DROP VIEW v
+            CREATE TABLE n (a int)
+            CREATE TEMP TABLE n (a int REFERENCES t)
+            CREATE TEMP TABLE n AS TABLE t
+            CREATE OR REPLACE VIEW v AS SELECT 1 AS id
+            CREATE SEQUENCE n
+            CREATE TYPE n AS ENUM ()
+            CREATE SCHEMA n
+            CREATE INDEX ON t (id) ONLINE
+            ALTER TABLE t ADD n int
+            ALTER TABLE t ADD UNIQUE (secret) ONLINE
+            ALTER TABLE t OWNER TO eve
+            ALTER TABLE i RENAME TO n
+            ALTER INDEX t_pkey RENAME TO n
+            ALTER SCHEMA public RENAME TO n
+            ALTER SEQUENCE s RESTART
+            ALTER TYPE e ADD VALUE 'b'
+            ALTER TYPE e RENAME VALUE 'a' TO 'b'
+            ALTER INDEX i CANCEL BUILD
+            ALTER INDEX i SET (max_rows_per_second = 1)
+            REINDEX INDEX i
+            COMMENT ON COLUMN t.id IS 'x'
+            DROP TABLE t CASCADE
+            DROP INDEX i
+            DROP TYPE e
+            DROP SCHEMA public CASCADE
+            CHECK TABLE t
+            SHOW CREATE TABLE t
+            SHOW CREATE DATABASE
+            CREATE USER n
+            ALTER USER eve SUPERUSER
+            ALTER USER tarn PASSWORD 'x'
+            DROP USER other
+            DROP OWNED BY other
+            REASSIGN OWNED BY other TO eve
+            GRANT ALL ON t TO eve
+            SET DATABASE retention '1 hour'
+            CHECKPOINT
+            BACKUP TO 'target/denied'
+            SHUTDOWN
+            PUBLISH TABLE t TO 'target/denied'
+            CREATE PUBLICATION p FOR TABLE t TO 'target/denied'
+            ALTER PUBLICATION p PAUSE
+            DROP PUBLICATION p
+            SHOW SNAPSHOTS FROM 'target/denied'
+            EXPIRE SNAPSHOTS FROM 'target/denied' RETAIN 1 VERSIONS
+            CREATE TAG n ON 'target/denied'
+            DROP TAG n ON 'target/denied'
+            """;
+
+    private final ConnectionSettings settings =
+            ConnectionSettings.of("mem:" + UUID.randomUUID()).with("allowed_locations", "*");
+    private final Session admin = SessionFactory.load().open(settings);
+    private final Session eve = SessionFactory.load().open(settings);
+
+    @BeforeEach
+    void createObjects() {
+        run(admin, """
+                CREATE USER eve; CREATE ROLE other; CREATE SEQUENCE s; CREATE TYPE e AS ENUM ('a');
+                CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
+                CREATE UNIQUE INDEX i ON t (secret); CREATE VIEW v AS SELECT id FROM t""");
+        eve.logIn("eve");
+    }
+
+    @AfterEach
+    void close() {
+        eve.close();
+        run(admin, "SHUTDOWN");
+        admin.close();
+    }
+
+    @Test
+    void everyStatementKindHasRuleAndExample() {
+        Set<Class<?>> tested = (ALLOWED + DENIED)
+                .lines()
+                .map(new SqlParser()::parse)
+                .map(StatementRules::kindOf)
+                .collect(Collectors.toSet());
+        for (Method visit : StatementVisitor.class.getMethods()) {
+            Class<?> kind = visit.getParameterTypes()[0];
+            assertTrue(StatementRules.kinds().contains(kind), kind + " has no rule in StatementRules");
+            assertTrue(tested.contains(kind), kind + " has no example in this test");
+        }
+    }
+
+    @Test
+    void unprivilegedUserRunsOnlyHarmlessStatements() {
+        List<String> before = run(admin, "SHOW CREATE DATABASE");
+        DENIED.lines().forEach(this::assertDenied);
+        assertEquals(before, run(admin, "SHOW CREATE DATABASE"));
+        ALLOWED.lines().forEach(sql -> run(eve, sql));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT * FROM t WHERE id = 1", "SELECT max(id) FROM v", "DELETE FROM t"})
+    void revokeAppliesToPreparedStatementInOlderReadSnapshot(String sql) {
+        run(admin, "GRANT ALL ON t, v TO eve");
+        run(eve, "BEGIN ISOLATION LEVEL REPEATABLE READ");
+        PreparedSql prepared = eve.prepare(sql);
+        run(eve, prepared);
+        run(admin, "REVOKE ALL ON t, v FROM eve");
+        assertEquals(
+                ErrorCode.INSUFFICIENT_PRIVILEGE,
+                assertThrows(TarnException.class, () -> run(eve, prepared)).code());
+    }
+
+    @Test
+    void timeTravelUsesCurrentPrivilegesOnTheSameTable() {
+        run(admin, "SET DATABASE retention '1 hour'");
+        run(admin, "GRANT SELECT ON t TO eve");
+        String sql = "SELECT id FROM t AS OF CSN "
+                + run(admin, "SELECT confirmed_csn FROM information_schema.tarn_database")
+                        .get(0);
+        assertEquals(List.of("1"), run(eve, sql));
+        run(admin, "REVOKE SELECT ON t FROM eve");
+        assertDenied(sql);
+        run(admin, "DROP TABLE t CASCADE; CREATE TABLE t (id int); ALTER TABLE t OWNER TO eve");
+        assertEquals(List.of("1"), run(admin, sql));
+        assertDenied(sql);
+    }
+
+    @Test
+    void ownViewGivesNoAccess() {
+        run(eve, "CREATE TEMP VIEW mine AS TABLE t");
+        assertDenied("TABLE mine");
+        run(eve, "BEGIN");
+        assertDenied("LOCK mine");
+    }
+
+    @Test
+    void openSessionLosesPrivilegesWithItsUser() {
+        run(admin, "ALTER USER eve SUPERUSER");
+        run(eve, "TABLE t");
+        run(admin, "ALTER USER eve NOSUPERUSER");
+        assertDenied("TABLE t");
+        run(admin, "DROP USER eve; CREATE USER eve SUPERUSER; GRANT SELECT ON t TO PUBLIC");
+        assertDenied("TABLE t");
+    }
+
+    @Test
+    void logInRequiresLoginAndConnect() {
+        run(admin, "REVOKE CONNECT ON DATABASE tarn FROM PUBLIC");
+        Map.of("nobody", "28000", "other", "28000", "eve", "42501").forEach((user, state) -> {
+            try (Session session = SessionFactory.load().open(settings)) {
+                assertEquals(
+                        state,
+                        assertThrows(TarnException.class, () -> session.logIn(user))
+                                .code()
+                                .sqlState());
+            }
+        });
+    }
+
+    @Test
+    void constraintDetailsNeedSelectOnAllTablesInvolved() {
+        run(
+                admin,
+                "CREATE TABLE c (a int REFERENCES t DEFERRABLE); INSERT INTO c VALUES (1); GRANT INSERT ON t TO eve");
+        assertNull(failure("INSERT INTO t VALUES (2, 'x')").detail());
+        run(admin, "GRANT ALL ON t TO eve");
+        assertNotNull(failure("INSERT INTO t VALUES (2, 'x')").detail());
+        assertNull(failure("DELETE FROM t").detail());
+        assertDenied("TRUNCATE t CASCADE");
+        run(eve, "BEGIN; SET CONSTRAINTS ALL DEFERRED; DELETE FROM t");
+        assertNull(assertThrows(TarnException.class, eve::commit).detail());
+        run(admin, "GRANT SELECT ON c TO eve");
+        assertNotNull(failure("DELETE FROM t").detail());
+    }
+
+    @Test
+    void lockErrorsHideOtherTransactions() {
+        run(admin, "GRANT ALL ON t TO eve");
+        run(admin, "BEGIN; UPDATE t SET secret = 'y'");
+        TarnException error = failure("SELECT * FROM t FOR UPDATE NOWAIT");
+        assertEquals(ErrorCode.LOCK_NOT_AVAILABLE, error.code());
+        assertNull(error.detail());
+    }
+
+    @Test
+    void onlyOwnerSeesIndexBuilds() {
+        String builds = "SELECT index_name FROM information_schema.tarn_index_builds";
+        run(admin, "CREATE INDEX j ON t (id) ONLINE");
+        assertEquals(List.of(), run(eve, builds));
+        run(admin, "ALTER TABLE t OWNER TO eve");
+        assertEquals(List.of("j"), run(eve, builds));
+    }
+
+    @Test
+    void userCannotBeDroppedWhileGrantIsUncommitted() {
+        run(admin, "ALTER USER eve SUPERUSER");
+        run(admin, "BEGIN; GRANT SELECT ON t TO other");
+        run(eve, "SET lock_timeout = 1");
+        assertEquals(ErrorCode.LOCK_TIMEOUT, failure("DROP USER other").code());
+        admin.commit();
+        assertEquals(ErrorCode.DEPENDENT_OBJECTS, failure("DROP USER other").code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "\"hunter2\"", "= 'hunter2'", "'a' 'hunter2'", "'hunter2"})
+    void syntaxErrorsOmitPassword(String password) {
+        for (Throwable e = failure("ALTER USER eve PASSWORD " + password); e != null; e = e.getCause()) {
+            assertFalse(e.toString().contains("hunter2"), e.toString());
+        }
+    }
+
+    /** Uses the password and the salt of the example in RFC 7677. */
+    @Test
+    void derivesScramKeys() {
+        assertEquals(
+                ErrorCode.INVALID_PARAMETER_VALUE,
+                failure("ALTER USER eve PASSWORD '\u00ad'").code());
+        assertEquals(
+                "SCRAM-SHA-256$4096:W22ZaJ0SNY7soEsUEjb6gQ==$WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY="
+                        + ":wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=",
+                ScramVerifier.of("pencil", Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ=="))
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "p\u00e4ss\u0007", "\ud83d\ude00"})
+    void dumpAndCheckpointKeepUsersAndPrivileges(String password, @TempDir Path directory) {
+        run(admin, "ALTER USER eve PASSWORD '" + password + "'; ALTER VIEW v OWNER TO eve; REVOKE ALL ON v FROM eve");
+        run(admin, "GRANT USAGE ON s TO other WITH GRANT OPTION; REVOKE ALL ON SCHEMA public FROM PUBLIC");
+        List<String> script = run(admin, "SHOW CREATE DATABASE");
+        assertFalse(script.toString().contains(password));
+        try (Session copy = SessionFactory.load().open(ConnectionSettings.of(directory.toString()))) {
+            script.stream().filter(sql -> !sql.startsWith("COPY")).forEach(sql -> run(copy, sql));
+            run(copy, "CHECKPOINT");
+        }
+        try (Session copy = SessionFactory.load().open(ConnectionSettings.of(directory.toString()))) {
+            String acls = "SELECT (relname, relowner::regrole, relacl, nspacl)::text FROM pg_class"
+                    + " JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = 'public' ORDER BY 1";
+            assertEquals(run(admin, acls), run(copy, acls));
+            ScramVerifier restored = Objects.requireNonNull(copy.passwordVerifier("eve"));
+            assertEquals(ScramVerifier.of(password, restored.salt()).toString(), restored.toString());
+        }
+    }
+
+    private void assertDenied(String sql) {
+        TarnException error = failure(sql);
+        assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, error.code(), sql + ": " + error);
+    }
+
+    private TarnException failure(String sql) {
+        return assertThrows(TarnException.class, () -> run(eve, sql), sql);
+    }
+
+    private static List<String> run(Session session, String sql) {
+        return run(session, session.prepare(sql));
+    }
+
+    private static List<String> run(Session session, PreparedSql statement) {
+        List<String> values = new ArrayList<>();
+        try (Rows rows = session.execute(statement, new Parameters(0), 0).rows()) {
+            while (rows != null && rows.next()) {
+                values.add(String.valueOf(rows.get(0)));
+            }
+        }
+        return values;
+    }
+}
