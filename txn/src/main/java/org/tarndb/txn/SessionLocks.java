@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -101,10 +100,16 @@ public final class SessionLocks {
     }
 
     /** Waits for the outcome of all prepared commits, which no longer hold their locks but are not visible yet. */
-    public void awaitPreparedCommits(Cancellation cancellation) {
+    public void awaitPreparedCommits(LockWait wait, Cancellation cancellation) {
+        long deadlineNanos = context.env
+                .clock()
+                .deadlineAfter(wait.rule() == LockWait.Rule.AT_MOST ? wait.nanos() : context.lockTimeoutNanos);
         long csn = context.pipeline.tip().csn();
         for (PendingCommit last; (last = context.pipeline.lastPendingUpTo(csn)) != null; ) {
-            last.awaitDecided(context.env.waits(), Waits.NO_DEADLINE, cancellation);
+            if (!last.awaitDecided(context.env.waits(), deadlineNanos, cancellation)) {
+                throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                        .withDetail("The statement was waiting for a prepared transaction to be confirmed.");
+            }
         }
     }
 

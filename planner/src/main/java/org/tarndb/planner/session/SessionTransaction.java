@@ -126,7 +126,7 @@ final class SessionTransaction {
         int before = locks.transactionLockCount();
         try {
             requested.forEach((key, mode) -> locks.lock(SessionLocks.Scope.TRANSACTION, key, mode, wait, cancellation));
-            locks.awaitPreparedCommits(cancellation);
+            locks.awaitPreparedCommits(timed, cancellation);
         } catch (TarnException e) {
             locks.releaseTransactionLocksAfter(before);
             throw e;
