@@ -1,17 +1,24 @@
 package org.tarndb.examples;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the links and commands in the Markdown files. */
 class DocumentationTest {
@@ -22,8 +29,12 @@ class DocumentationTest {
 
     /** Returns the README's fenced code blocks in one language. */
     static List<String> readmeBlocks(String language) throws IOException {
+        return blocks("README.md", language);
+    }
+
+    private static List<String> blocks(String page, String language) throws IOException {
         return Pattern.compile("```" + language + "\\R(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(ROOT.resolve("README.md")))
+                .matcher(Files.readString(ROOT.resolve(page)))
                 .results()
                 .map(match -> match.group(1))
                 .toList();
@@ -72,5 +83,30 @@ class DocumentationTest {
         }
         assertTrue(linkCount > 5);
         assertEquals(List.of(), brokenLinks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"testing, extensions/junit", "monitoring, extensions/micrometer", "jooq, testing/interop"})
+    void javaSnippetsComeFromTests(String guide, String module) throws IOException {
+        StringBuilder tests = new StringBuilder();
+        try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                tests.append(Files.readString(file).replaceAll("\\s", ""));
+            }
+        }
+        List<String> snippets = blocks("docs/guide/" + guide + ".md", "java");
+        assertFalse(snippets.isEmpty());
+        snippets.forEach(snippet -> assertTrue(tests.indexOf(snippet.replaceAll("\\s", "")) >= 0, snippet));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"monitoring", "migrating-from-h2"})
+    void sqlSnippetsRun(String guide) throws Exception {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            for (String sql : blocks("docs/guide/" + guide + ".md", "sql")) {
+                statement.execute(sql);
+            }
+        }
     }
 }

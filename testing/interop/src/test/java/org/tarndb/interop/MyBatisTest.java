@@ -47,7 +47,11 @@ class MyBatisTest {
                   (#{n.body,javaType=string,jdbcType=CLOB}, #{n.day}, #{n.created}, #{n.rank})
                 </foreach></script>""")
         @Options(useGeneratedKeys = true, keyProperty = "id")
-        void insert(List<Map<String, Object>> notes);
+        void insertAll(List<Map<String, Object>> notes);
+
+        @Insert("INSERT INTO note (body, day, created) VALUES (#{body}, #{day}, #{created})")
+        @Options(useGeneratedKeys = true, keyProperty = "id", keyColumn = "id")
+        void insert(Map<String, Object> note);
 
         @Select("SELECT * FROM note WHERE id = ANY (#{array,typeHandler=org.apache.ibatis.type.ArrayTypeHandler})")
         List<Note> find(Integer[] ids, RowBounds page);
@@ -73,9 +77,14 @@ class MyBatisTest {
             notes.create();
             session.commit();
             List<Map<String, Object>> rows = List.of(note("a"), note("b"), note("c"), note("d"));
-            notes.insert(rows.subList(0, 2));
+            // MyBatis cannot assign the keys of a multi-row insert in a batch.
+            if (executor == ExecutorType.BATCH) {
+                rows.subList(0, 2).forEach(notes::insert);
+            } else {
+                notes.insertAll(rows.subList(0, 2));
+            }
             session.commit();
-            notes.insert(rows.subList(2, 4));
+            rows.subList(2, 4).forEach(notes::insert);
             session.flushStatements();
             assertEquals(
                     List.of(1, 2, 3, 4), rows.stream().map(row -> row.get("id")).toList());

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.batch.core.BatchStatus;
 import org.springframework.batch.core.configuration.support.MapJobRegistry;
@@ -30,6 +33,13 @@ import org.tarndb.junit.TarnDatabase;
 /** Runs a Spring Batch job on the unchanged PostgreSQL schema of its job repository. */
 @TarnDatabase
 class SpringBatchTest {
+    private static final Logger BATCH_LOG = Logger.getLogger("org.springframework.batch");
+
+    @BeforeAll
+    static void silenceExpectedFailure() {
+        BATCH_LOG.setLevel(Level.OFF);
+    }
+
     @Test
     void restartsFailedJobAfterLastCommittedChunk(DataSource dataSource) throws Exception {
         new ResourceDatabasePopulator(new ClassPathResource("org/springframework/batch/core/schema-postgresql.sql"))
