@@ -253,6 +253,11 @@ truncate
     : TRUNCATE TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
     ;
 
+// The pairs of words are LANGUAGE and its name.
+doBlock
+    : DO (IDENTIFIER identifier STRING | STRING (IDENTIFIER identifier)?)
+    ;
+
 lockTables
     : LOCK TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* (IN tableLockMode MODE)? NOWAIT?
     ;

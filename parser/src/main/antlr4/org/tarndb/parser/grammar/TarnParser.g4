@@ -52,6 +52,7 @@ statement
     | createExtension
     | truncate
     | lockTables
+    | doBlock
     | startTransaction
     | commit
     | rollback

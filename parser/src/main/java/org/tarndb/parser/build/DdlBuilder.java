@@ -28,6 +28,7 @@ import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -320,6 +321,16 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 member,
                 context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitDoBlock(TarnParser.DoBlockContext context) {
+        if (context.identifier() != null
+                && !(context.IDENTIFIER().getText() + " " + context.identifier().getText())
+                        .equalsIgnoreCase("LANGUAGE plpgsql")) {
+            throw ParseException.of("0A000", source.position(context), "DO supports only LANGUAGE plpgsql");
+        }
+        return new DoBlock(LiteralBuilder.unquote(context.STRING()), source.position(context));
     }
 
     @Override

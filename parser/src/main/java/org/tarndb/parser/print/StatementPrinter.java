@@ -40,6 +40,7 @@ import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.DropOwned;
@@ -436,6 +437,11 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
                 .clause(node.revoke() ? " FROM " : " TO ", node.grantees(), out::name)
                 .addIf(!node.revoke() && node.grantOption(), " WITH GRANT OPTION");
         return behavior(out, node.behavior());
+    }
+
+    @Override
+    public SqlBuffer visitDoBlock(DoBlock node) {
+        return out.add("DO ").string(node.code());
     }
 
     @Override

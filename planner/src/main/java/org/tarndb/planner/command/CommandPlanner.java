@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
@@ -74,6 +75,9 @@ public final class CommandPlanner {
         }
         if (statement instanceof SetVariable node) {
             return setVariable(node);
+        }
+        if (statement instanceof DoBlock node) {
+            return Command.of("DO", DoBlockCompiler.compile(node.code()));
         }
         if (statement instanceof LockTables node) {
             return new LockTablesPlan(node);

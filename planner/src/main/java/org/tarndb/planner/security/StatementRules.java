@@ -37,6 +37,7 @@ import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.DropOwned;
@@ -99,6 +100,8 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         allow(StartTransaction.class, Commit.class, Rollback.class, Savepoint.class, ReleaseSavepoint.class);
         allow(SetTransaction.class, SetConstraints.class, SetSchema.class, SetVariable.class, ShowVariable.class);
         allow(Analyze.class, CreateExtension.class);
+        // Each statement of the block is checked when it runs.
+        allow(DoBlock.class);
         // The plans of these carry their RequiredPrivileges.
         allow(Query.class, Insert.class, Update.class, Delete.class, Merge.class, WithStatement.class);
         // These check the schema, and any referenced table, when they resolve it.

@@ -9,6 +9,8 @@ import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -133,6 +135,28 @@ final class CommandSession implements SessionControl {
     @Override
     public void lock(Map<LockKey, LockMode> locks, boolean nowait) {
         session.transaction().lockTable(locks, nowait, cancellation());
+    }
+
+    @Override
+    public void atomically(Runnable action) {
+        if (!session.transaction().commitsEachStatement()) {
+            session.transaction().inSubtransaction(action);
+            return;
+        }
+        boolean succeeded = false;
+        session.transaction().beginScript();
+        try {
+            action.run();
+            succeeded = true;
+        } finally {
+            session.endScript(succeeded);
+        }
+    }
+
+    @Override
+    public @Nullable Rows execute(String statement) {
+        return session.execute(session.prepare(statement, 0, cancellation()), new Parameters(0), 0, cancellation())
+                .rows();
     }
 
     @Override

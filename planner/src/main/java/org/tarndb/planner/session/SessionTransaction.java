@@ -410,6 +410,22 @@ final class SessionTransaction {
         }
     }
 
+    /** Runs an action in the open transaction, and undoes its changes and locks if it fails. */
+    void inSubtransaction(Runnable action) {
+        Transaction transaction = current();
+        Savepoint start = transaction.savepoint();
+        int lockCount = locks.transactionLockCount();
+        try {
+            action.run();
+        } catch (RuntimeException | Error e) {
+            if (transaction.isActive()) {
+                transaction.rollbackTo(start);
+                locks.releaseTransactionLocksAfter(lockCount);
+            }
+            throw e;
+        }
+    }
+
     TransactionSavepoint setSavepoint(@Nullable String name) {
         requireBlock();
         TransactionSavepoint savepoint =

@@ -418,6 +418,7 @@ class JooqTest {
                         DSL.commentOnTable(BOOK).is("Books"),
                         DSL.createOrReplaceView("titles", "t").as(select(TITLE).from(BOOK)),
                         DSL.truncate(BOOK).restartIdentity().cascade(),
+                        DSL.alterSchemaIfExists("missing").renameTo("unused"),
                         DSL.dropIndex("i"))
                 .execute();
         assertEquals(List.of(5L, 10L), sql.nextvals(sequence, 2));

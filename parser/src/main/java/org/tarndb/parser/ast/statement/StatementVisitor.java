@@ -79,6 +79,8 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitInsert(Insert node);
 
+    R visitDoBlock(DoBlock node);
+
     R visitLockTables(LockTables node);
 
     R visitMerge(Merge node);

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -70,6 +71,13 @@ public interface SessionControl {
      * holders. Throws NO_ACTIVE_TRANSACTION in auto-commit mode.
      */
     void lock(Map<LockKey, LockMode> locks, boolean nowait);
+
+    /** Runs an action in a subtransaction, which is rolled back if the action fails. */
+    void atomically(Runnable action);
+
+    /** Executes another statement within {@link #atomically}. Returns its rows, or null if it is not a query. */
+    @Nullable
+    Rows execute(String statement);
 
     void commit();
 

@@ -1,0 +1,232 @@
+package org.tarndb.planner.command;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.TokenClass;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * A recursive-descent compiler for the part of PL/pgSQL that migration tools generate: blocks, exception handlers and
+ * conditionals, without variables. The embedded SQL is planned when it runs.
+ */
+final class DoBlockCompiler {
+    private static final int MAX_NESTING = 100;
+    private static final Set<String> SQL_COMMANDS = Set.of(
+            "ALTER",
+            "COMMENT",
+            "CREATE",
+            "DELETE",
+            "DROP",
+            "GRANT",
+            "INSERT",
+            "LOCK",
+            "MERGE",
+            "REVOKE",
+            "TRUNCATE",
+            "UPDATE",
+            "WITH");
+    private static final Set<String> TERMINATORS = Set.of("END", "EXCEPTION", "WHEN", "ELSE", "ELSIF");
+    /** The errors whose names are also PostgreSQL's condition names. */
+    private static final Set<ErrorCode> NAMED_CONDITIONS = EnumSet.of(
+            ErrorCode.DUPLICATE_COLUMN,
+            ErrorCode.DUPLICATE_OBJECT,
+            ErrorCode.DUPLICATE_SCHEMA,
+            ErrorCode.DUPLICATE_TABLE,
+            ErrorCode.UNDEFINED_COLUMN,
+            ErrorCode.UNDEFINED_OBJECT,
+            ErrorCode.UNDEFINED_TABLE,
+            ErrorCode.CHECK_VIOLATION,
+            ErrorCode.FOREIGN_KEY_VIOLATION,
+            ErrorCode.NOT_NULL_VIOLATION,
+            ErrorCode.UNIQUE_VIOLATION,
+            ErrorCode.INSUFFICIENT_PRIVILEGE,
+            ErrorCode.INVALID_TABLE_DEFINITION);
+    /** Errors that end the session, transaction or statement, or that PostgreSQL would not have raised. */
+    private static final Set<String> UNHANDLED_CLASSES = Set.of("08", "0A", "40", "57", "XX");
+
+    private record Handler(List<String> statePrefixes, Consumer<SessionControl> body) {
+        boolean catches(String state) {
+            return !UNHANDLED_CLASSES.contains(state.substring(0, 2))
+                    && statePrefixes.stream().anyMatch(state::startsWith);
+        }
+    }
+
+    private final String code;
+    private final List<Highlighter.Span> tokens;
+    private int position;
+
+    private DoBlockCompiler(String code) {
+        this.code = code;
+        this.tokens = Highlighter.highlight(code).stream()
+                .filter(token -> token.kind() != TokenClass.WHITESPACE && token.kind() != TokenClass.COMMENT)
+                .toList();
+    }
+
+    /** Returns a stateless action. Throws FEATURE_NOT_SUPPORTED for any other PL/pgSQL. */
+    static Consumer<SessionControl> compile(String code) {
+        DoBlockCompiler compiler = new DoBlockCompiler(code);
+        compiler.expect("BEGIN");
+        Consumer<SessionControl> block = compiler.block(0);
+        compiler.accept(";");
+        compiler.expect("");
+        return session -> session.atomically(() -> block.accept(session));
+    }
+
+    private Consumer<SessionControl> block(int depth) {
+        Consumer<SessionControl> body = statements(depth);
+        List<Handler> handlers = new ArrayList<>();
+        if (accept("EXCEPTION")) {
+            while (accept("WHEN")) {
+                handlers.add(new Handler(conditions(), statements(depth)));
+            }
+        }
+        expect("END");
+        return session -> {
+            try {
+                session.atomically(() -> body.accept(session));
+            } catch (TarnException e) {
+                handlers.stream()
+                        .filter(handler -> handler.catches(e.code().sqlState()))
+                        .findFirst()
+                        .orElseThrow(() -> e)
+                        .body
+                        .accept(session);
+            }
+        };
+    }
+
+    private List<String> conditions() {
+        List<String> prefixes = new ArrayList<>();
+        do {
+            if (accept("SQLSTATE") && peek().matches("'\\w{5}'")) {
+                prefixes.add(peek().substring(1, peek().endsWith("000'") ? 3 : 6));
+            } else if (peek().equals("OTHERS")) {
+                prefixes.add("");
+            } else {
+                prefixes.add(NAMED_CONDITIONS.stream()
+                        .filter(error -> error.name().equals(peek()))
+                        .findFirst()
+                        .orElseThrow(this::unexpected)
+                        .sqlState());
+            }
+            position++;
+        } while (accept("OR"));
+        expect("THEN");
+        return prefixes;
+    }
+
+    private Consumer<SessionControl> statements(int depth) {
+        if (depth > MAX_NESTING) {
+            throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "DO block is nested too deeply");
+        }
+        List<Consumer<SessionControl>> steps = new ArrayList<>();
+        while (!TERMINATORS.contains(peek())) {
+            steps.add(statement(depth + 1));
+            expect(";");
+        }
+        return session -> steps.forEach(step -> step.accept(session));
+    }
+
+    private Consumer<SessionControl> statement(int depth) {
+        if (accept("NULL")) {
+            return session -> {};
+        }
+        if (accept("BEGIN")) {
+            return block(depth);
+        }
+        if (accept("IF")) {
+            Consumer<SessionControl> conditional = conditional(depth);
+            expect("END");
+            expect("IF");
+            return conditional;
+        }
+        if (accept("PERFORM")) {
+            String query = "SELECT " + textUntil(";");
+            return session -> hasRows(session, query);
+        }
+        if (!SQL_COMMANDS.contains(peek())) {
+            throw unexpected();
+        }
+        String sql = textUntil(";");
+        return session -> {
+            try (Rows rows = session.execute(sql)) {
+                if (rows != null) {
+                    throw new TarnException(ErrorCode.SYNTAX_ERROR, "query has no destination for result data");
+                }
+            }
+        };
+    }
+
+    private Consumer<SessionControl> conditional(int depth) {
+        String query = "SELECT 1 WHERE (SELECT " + textUntil("THEN") + ")";
+        expect("THEN");
+        Consumer<SessionControl> then = statements(depth);
+        Consumer<SessionControl> otherwise =
+                accept("ELSIF") ? conditional(depth + 1) : accept("ELSE") ? statements(depth) : session -> {};
+        return session -> (hasRows(session, query) ? then : otherwise).accept(session);
+    }
+
+    /** Reads all rows, so that the query has all of its side effects. */
+    private static boolean hasRows(SessionControl session, String query) {
+        boolean found = false;
+        try (Rows rows = session.execute(query)) {
+            while (rows != null && rows.next()) {
+                found = true;
+            }
+        }
+        return found;
+    }
+
+    /** Returns the SQL text up to a token outside parentheses. */
+    private String textUntil(String terminator) {
+        int first = position;
+        for (int open = 0; open > 0 || position == first || !peek().equals(terminator); position++) {
+            switch (peek()) {
+                case "(" -> open++;
+                case ")" -> open--;
+                case "", ";", "FOUND", "SQLERRM", "SQLSTATE" -> throw unexpected();
+                default -> {}
+            }
+        }
+        return code.substring(
+                tokens.get(first).start(), tokens.get(position - 1).end());
+    }
+
+    /** Returns the next token in upper case, or an empty string at the end. */
+    private String peek() {
+        return position == tokens.size()
+                ? ""
+                : code.substring(
+                                tokens.get(position).start(),
+                                tokens.get(position).end())
+                        .toUpperCase(Locale.ROOT);
+    }
+
+    private boolean accept(String token) {
+        boolean matches = peek().equals(token);
+        position += matches ? 1 : 0;
+        return matches;
+    }
+
+    private void expect(String token) {
+        if (!accept(token)) {
+            throw unexpected();
+        }
+    }
+
+    private TarnException unexpected() {
+        return peek().isEmpty()
+                ? new TarnException(ErrorCode.SYNTAX_ERROR, "syntax error at end of DO block")
+                : new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED, "unsupported PL/pgSQL at or near \"" + peek() + "\"")
+                        .withHint("A DO block can contain DDL, DML, PERFORM, IF and EXCEPTION, but no variables.");
+    }
+}
