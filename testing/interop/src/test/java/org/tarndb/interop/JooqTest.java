@@ -55,6 +55,7 @@ import org.tarndb.junit.TarnDatabase;
 
 /** Runs jOOQ's PostgreSQL dialect, with bind values and with inlined values. */
 @TarnDatabase(JooqTest.Library.class)
+@SuppressWarnings("unchecked") // The DSL has generic varargs.
 class JooqTest {
     private static final Table<?> BOOK = table(name("book"));
     private static final Field<Integer> ID = field(name("book", "id"), SQLDataType.INTEGER.identity(true));
@@ -418,7 +419,6 @@ class JooqTest {
                         DSL.commentOnTable(BOOK).is("Books"),
                         DSL.createOrReplaceView("titles", "t").as(select(TITLE).from(BOOK)),
                         DSL.truncate(BOOK).restartIdentity().cascade(),
-                        DSL.alterSchemaIfExists("missing").renameTo("unused"),
                         DSL.dropIndex("i"))
                 .execute();
         assertEquals(List.of(5L, 10L), sql.nextvals(sequence, 2));

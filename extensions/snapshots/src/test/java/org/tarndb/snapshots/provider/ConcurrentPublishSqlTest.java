@@ -72,6 +72,20 @@ class ConcurrentPublishSqlTest {
     }
 
     @Test
+    void forkDoesNotCompeteWithPublicationOfItsTemplate() throws Exception {
+        try (SqlClient sql = new SqlClient("jdbc:tarn:mem:publishing_template;keep_open=false")) {
+            sql.run(
+                    "CREATE TABLE t (id INT PRIMARY KEY)",
+                    "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("published") + "'");
+            try (SqlClient fork = new SqlClient("jdbc:tarn:mem:;template=publishing_template")) {
+                String query = "SELECT publication_name FROM information_schema.tarn_publications";
+                assertEquals(List.of(), fork.query(query));
+                assertEquals(List.of("p"), sql.query(query));
+            }
+        }
+    }
+
+    @Test
     void publicationRetriesAfterStatementPublishesNewerVersion() throws Exception {
         String url = "jdbc:tarn:mem:publication_and_statement";
         try (SqlClient sql = new SqlClient(url);
