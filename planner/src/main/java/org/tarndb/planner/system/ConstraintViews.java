@@ -32,6 +32,7 @@ final class ConstraintViews {
                 view(
                         "table_constraints",
                         ConstraintViews::tableConstraints,
+                        text("table_catalog"),
                         text("table_schema"),
                         text("table_name"),
                         text("constraint_type"),
@@ -40,6 +41,7 @@ final class ConstraintViews {
                 view(
                         "key_column_usage",
                         ConstraintViews::keyColumnUsage,
+                        text("table_catalog"),
                         text("table_schema"),
                         text("table_name"),
                         text("column_name"),
@@ -82,8 +84,16 @@ final class ConstraintViews {
     }
 
     private static void tableConstraints(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
-        BiConsumer<String, String> add = (name, type) -> rows.add(
-                row(context, table, name, table.name().schema(), table.name().name(), type, "NO", "NO"));
+        BiConsumer<String, String> add = (name, type) -> rows.add(row(
+                context,
+                table,
+                name,
+                context.session().catalog(),
+                table.name().schema(),
+                table.name().name(),
+                type,
+                "NO",
+                "NO"));
         if (table.hasPrimaryKey()) {
             add.accept(table.primaryKeyName(), "PRIMARY KEY");
         }
@@ -100,6 +110,7 @@ final class ConstraintViews {
                     context,
                     table,
                     key.name(),
+                    context.session().catalog(),
                     table.name().schema(),
                     table.name().name(),
                     "FOREIGN KEY",
@@ -145,6 +156,7 @@ final class ConstraintViews {
                     context,
                     table,
                     constraint,
+                    context.session().catalog(),
                     table.name().schema(),
                     table.name().name(),
                     table.columns().get(ordinals.get(i)).name(),
