@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
+import org.hibernate.cfg.JdbcSettings;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.dialect.PostgreSQLDriverKind;
@@ -43,6 +44,8 @@ public class TarnDialect extends PostgreSQLDialect {
 
     public TarnDialect() {
         super(POSTGRESQL_VERSION, PostgreSQLDriverKind.OTHER);
+        // RETURNING fetches only the identifier, whereas generated keys contain the whole row.
+        getDefaultProperties().setProperty(JdbcSettings.USE_GET_GENERATED_KEYS, "false");
     }
 
     public TarnDialect(DialectResolutionInfo info) {

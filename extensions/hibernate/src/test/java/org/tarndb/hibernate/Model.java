@@ -28,6 +28,8 @@ import jakarta.persistence.Version;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,6 +175,8 @@ final class Model {
     @Entity(name = "CardPayment")
     static class CardPayment extends Payment {
         String card;
+        Blob signature;
+        Clob receipt;
     }
 
     @Entity(name = "Shape")

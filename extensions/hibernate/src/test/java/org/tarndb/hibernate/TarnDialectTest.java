@@ -20,6 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import javax.sql.rowset.serial.SerialBlob;
+import javax.sql.rowset.serial.SerialClob;
 import org.hibernate.LockMode;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -150,6 +152,34 @@ class TarnDialectTest {
                 .getResultList();
         assertEquals(List.of("Book 2"), titles);
         assertEquals(300, session.findMultiple(Book.class, List.of(3L, 1L)).get(0).pages);
+    }
+
+    @Test
+    void storesLobLocators() throws SQLException {
+        CardPayment written = new CardPayment();
+        written.signature = new SerialBlob(new byte[] {1, 2});
+        written.receipt = new SerialClob("Paid".toCharArray());
+        session.persist(written);
+        session.flush();
+        session.clear();
+        CardPayment read = session.find(CardPayment.class, written.id);
+        assertArrayEquals(new byte[] {1, 2}, read.signature.getBytes(1, 2));
+        assertEquals("Paid", read.receipt.getSubString(1, 4));
+    }
+
+    @Test
+    void infersTypesOfNativeQuery() {
+        String sql = "select title, summary, price, tags, genre, details, pages > 0, published"
+                + " from book where (:title is null or title = :title)"
+                + " and (:pages is null or pages = :pages) order by id";
+        Object[] row = session.createNativeQuery(sql, Object[].class)
+                .setParameter("title", null)
+                .setParameter("pages", null)
+                .setMaxResults(1)
+                .getSingleResult();
+        assertEquals(
+                "[Book 1, Short, 12.50, [a, b], NOVEL, {\"sizes\": [1, 9]}, true, 2024-02-29T13:14:15]",
+                Arrays.deepToString(row));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.DSLContext;
@@ -106,7 +107,9 @@ class TarnAutoConfigurationTest {
         S session = sessions.createSession();
         session.setAttribute("cart", "full");
         sessions.save(session);
-        assertEquals("full", sessions.findById(session.getId()).getAttribute("cart"));
+        assertEquals(
+                "full",
+                Objects.requireNonNull(sessions.findById(session.getId())).getAttribute("cart"));
     }
 
     @Test
