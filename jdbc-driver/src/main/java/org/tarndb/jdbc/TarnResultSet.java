@@ -32,8 +32,8 @@ import org.tarndb.jdbc.convert.BinaryLob;
 import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
-import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -62,7 +62,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     private volatile boolean closed;
 
     /** The same object as {@link #rows} if the result set is scrollable, or else null. */
-    private final @Nullable ListRows buffer;
+    private final @Nullable ScrollableRows buffer;
 
     private final Rows rows;
     private final ResultLayout layout;
@@ -86,7 +86,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             long maxRows,
             boolean scrollable,
             Cancellation cancellation) {
-        this.buffer = scrollable ? ListRows.copyOf(rows, maxRows) : null;
+        this.buffer = scrollable ? connection.session().materialize(rows, maxRows) : null;
         this.rows = buffer == null ? rows : buffer;
         this.layout = layout;
         this.readers = layout.readers();
@@ -275,14 +275,22 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     /** Moves to a 1-based row number, stopping just before the first row or just after the last. */
     private boolean moveTo(long row) throws SQLException {
-        ListRows buffered = requireScrollable();
-        onRow = buffered.moveTo(row - 1);
-        exhausted = row > buffered.size();
-        position = Math.max(0, Math.min(row, buffered.size()));
-        return onRow;
+        connection.lockSession();
+        try {
+            ScrollableRows buffered = requireScrollable();
+            onRow = buffered.moveTo(row - 1);
+            exhausted = row > buffered.size();
+            position = Math.max(0, Math.min(row, buffered.size()));
+            return onRow;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            onRow = false;
+            throw SqlErrors.of(e);
+        } finally {
+            connection.unlockSession();
+        }
     }
 
-    private ListRows requireScrollable() throws SQLException {
+    private ScrollableRows requireScrollable() throws SQLException {
         requireOpen();
         if (buffer == null) {
             throw SqlErrors.of(new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "result set is not scrollable")

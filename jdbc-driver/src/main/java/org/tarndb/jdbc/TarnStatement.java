@@ -110,6 +110,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         try {
             requireOpen();
             closeResultSet();
+            moreResults.forEachRemaining(Result::discard);
             moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
             if (warnings != null) { // Avoids a volatile write in the common case.
@@ -464,6 +465,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         try {
             closeResultSet();
             closeRetainedResultSets();
+            moreResults.forEachRemaining(Result::discard);
             moreResults = Collections.emptyIterator();
             keys = List.of();
         } catch (RuntimeException e) {

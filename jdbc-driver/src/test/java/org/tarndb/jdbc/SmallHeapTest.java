@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -21,23 +23,89 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests queries that exhaust the heap of a separate JVM while another connection commits. */
-@Timeout(60)
+@Timeout(180)
 class SmallHeapTest {
     @Test
     void outOfMemoryInReaderLeavesDatabaseUsable(@TempDir Path directory) throws Exception {
+        runChild(Child.class, "-XX:-ExitOnOutOfMemoryError", directory);
+    }
+
+    private static void runChild(Class<?> program, String option, Path directory) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx64m",
                         "-XX:+UseSerialGC",
+                        option,
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Child.class.getName(),
+                        program.getName(),
                         "jdbc:tarn:" + directory.resolve("db") + ";sync=off")
                 .redirectErrorStream(true)
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         boolean ended = process.waitFor(1, TimeUnit.MINUTES);
         assertEquals("done", ended ? output.strip() : "not ended: " + output);
+    }
+
+    @Test
+    void largeQueriesNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(LargeQueries.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+    /** A program that runs queries much larger than its heap, all at once. */
+    static final class LargeQueries {
+        private static final String ROWS = "(SELECT i, i || repeat('x', 4000) s FROM generate_series(1, 10000) i)";
+        private static final List<String> SPILLING = List.of(
+                "SELECT * FROM % a ORDER BY -i",
+                "SELECT DISTINCT s FROM % a",
+                "SELECT a.s, b.s FROM % a JOIN % b USING (i)",
+                "SELECT lag(s) OVER () FROM % a",
+                "SELECT string_agg(s, '') FROM % a GROUP BY i",
+                "SELECT i FROM % a WHERE repeat(s, CASE WHEN i < 500 THEN 100 ELSE 1 END) <> ''");
+        private static final List<String> TOO_LARGE = List.of(
+                "repeat('x', 1000000000)",
+                "lpad('x', 60000000)",
+                "replace(s, 'x', s)",
+                "string_agg(s, '')",
+                "array_agg(s)",
+                "json_agg(s)",
+                "ARRAY(SELECT generate_series(1, 100000000))",
+                "array_fill(i, ARRAY[50000000])",
+                "string_to_array(repeat(s, 400), NULL)",
+                "('[' || repeat('1,', 900000) || '1]')::jsonb");
+
+        private LargeQueries() {}
+
+        public static void main(String[] arguments) throws Exception {
+            try (Connection connection = DriverManager.getConnection(arguments[0])) {
+                List<FutureTask<Integer>> counts = SPILLING.stream()
+                        .map(sql -> new FutureTask<>(() -> count(arguments[0], sql)))
+                        .toList();
+                counts.forEach(task -> new Thread(task).start());
+                for (FutureTask<Integer> count : counts) {
+                    assertEquals(10000, count.get());
+                }
+                for (String value : TOO_LARGE) {
+                    assertEquals(
+                            "54000",
+                            assertThrows(
+                                            SQLException.class,
+                                            () -> column(connection, "SELECT " + value + " FROM " + ROWS + " a"))
+                                    .getSQLState(),
+                            value);
+                }
+            }
+            System.out.println("done");
+        }
+
+        private static int count(String url, String sql) throws SQLException {
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement =
+                            connection.createStatement(ResultSet.TYPE_SCROLL_INSENSITIVE, ResultSet.CONCUR_READ_ONLY);
+                    ResultSet rows = statement.executeQuery(sql.replace("%", ROWS))) {
+                rows.last();
+                return rows.getRow();
+            }
+        }
     }
 
     /** The program that runs with a small heap. Prints "done" on success. */
@@ -93,16 +161,14 @@ class SmallHeapTest {
             }
         }
 
-        /** Fills the heap in ways that the query memory budget cannot prevent: huge strings, or retaining every row. */
+        /** Fills the heap by retaining every row, which the memory pool cannot prevent. */
         private static void exhaustHeap(Connection connection, int round) throws SQLException {
             connection.setAutoCommit(round % 2 == 0);
             List<Object> retained = new ArrayList<>();
             try (Statement statement = connection.createStatement();
                     ResultSet rows = statement.executeQuery(
-                            round % 3 == 0
-                                    ? "SELECT REPEAT('x', 40000000) || REPEAT('y', 40000000)"
-                                    : "WITH RECURSIVE r(n) AS (VALUES (1) UNION ALL SELECT n + 1 FROM r WHERE n < 100)"
-                                            + " SELECT REPEAT('x', 1000000 + n) FROM r")) {
+                            "WITH RECURSIVE r(n) AS (VALUES (1) UNION ALL SELECT n + 1 FROM r WHERE n < 100)"
+                                    + " SELECT REPEAT('x', 1000000 + n) FROM r")) {
                 while (rows.next()) {
                     retained.add(rows.getString(1));
                 }

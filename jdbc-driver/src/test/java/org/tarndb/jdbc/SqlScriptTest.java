@@ -29,7 +29,7 @@ import org.tarndb.storage.testkit.PostgresServer;
  * its nonzero update count or its SQLSTATE. Rows are sorted unless the statement contains {@code ORDER BY}. The line
  * {@code -- @reopen} closes and reopens the database.
  *
- * <p>{@code -Dscripts=REGEX} selects scripts by name. In the interop tier, {@code -Drecord=true} replaces the expected
+ * <p>{@code -Dscripts=REGEX} selects scripts by name, and {@code -Dwork_mem=100B} makes every operator spill. In the interop tier, {@code -Drecord=true} replaces the expected
  * results with PostgreSQL's. Scripts named {@code tarn-*} cover extensions and deliberate differences; they run only on
  * Tarn, and their results are written by hand.
  */
@@ -109,6 +109,9 @@ class SqlScriptTest {
         Connection connection = DriverManager.getConnection(url);
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TIME ZONE 'UTC'");
+            if (System.getProperty("work_mem") != null) {
+                statement.execute("SET work_mem = '" + System.getProperty("work_mem") + "'");
+            }
         }
         return connection;
     }

@@ -30,6 +30,7 @@ import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
@@ -254,6 +255,11 @@ public final class Database implements AutoCloseable {
     /** Returns the memory account of the transactions and the version history. */
     public MemoryAccount memory() {
         return runtime.memory;
+    }
+
+    /** Creates the memory accounting for the statements of a session. The caller must close it. */
+    public SessionMemory newSessionMemory() {
+        return new SessionMemory(runtime.memory, runtime.context.sorts.files());
     }
 
     /** Returns the manager of online index builds. */

@@ -50,7 +50,7 @@ public enum ConnectionProperty {
             "memory_limit",
             true,
             "25%",
-            "Memory for uncommitted changes and time travel, as a size or a percentage of the maximum heap"),
+            "Memory for queries, uncommitted changes and time travel, as a size or a percentage of the maximum heap"),
     KEEP_OPEN(
             "keep_open",
             true,

@@ -3,11 +3,10 @@ package org.tarndb.planner.api;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** Rows held in memory, with a cursor that can move to any position. */
-public final class ListRows implements Rows {
+public final class ListRows implements ScrollableRows {
     private final List<ResultColumn> columns;
     private List<@Nullable Object[]> rows;
     private int index = -1;
@@ -37,11 +36,12 @@ public final class ListRows implements Rows {
         return result;
     }
 
-    public int size() {
+    @Override
+    public long size() {
         return rows.size();
     }
 
-    /** Moves to a 0-based row index and returns whether that row exists. */
+    @Override
     public boolean moveTo(long row) {
         index = (int) Math.max(-1, Math.min(row, rows.size()));
         return index >= 0 && index < rows.size();
@@ -63,35 +63,6 @@ public final class ListRows implements Rows {
     @Override
     public boolean next() {
         return moveTo(index + 1L);
-    }
-
-    @Override
-    public boolean isNull(int column) {
-        return get(column) == null;
-    }
-
-    @Override
-    public boolean getBoolean(int column) {
-        return (Boolean) getObject(column);
-    }
-
-    @Override
-    public long getLong(int column) {
-        return (Long) getObject(column);
-    }
-
-    @Override
-    public double getDouble(int column) {
-        return (Double) getObject(column);
-    }
-
-    @Override
-    public Object getObject(int column) {
-        Object value = get(column);
-        if (value == null) {
-            throw TarnException.internal("column " + column + " is NULL and was read as a value");
-        }
-        return value;
     }
 
     @Override

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows the rows of a query, which the caller must close; null for other statements
  * @param updateCount the number of rows changed by DML, 0 for a command, or -1 for a query
- * @param following the results of the second and later statements of a script, whose rows need not be closed
+ * @param following the results of the second and later statements of a script, whose rows must also be closed
  */
 public record Result(@Nullable Rows rows, long updateCount, List<Result> following) {
     private static final Result ZERO_COUNT = new Result(null, 0, List.of());
@@ -19,5 +19,12 @@ public record Result(@Nullable Rows rows, long updateCount, List<Result> followi
 
     public static Result ofCount(long updateCount) {
         return updateCount == 0 ? ZERO_COUNT : new Result(null, updateCount, List.of());
+    }
+
+    /** Closes the rows, if there are any, without affecting the following results. */
+    public void discard() {
+        if (rows != null) {
+            rows.close();
+        }
     }
 }

@@ -51,6 +51,10 @@ public interface Session extends AutoCloseable {
         return execute(statement, parameters, timeoutNanos, newCancellation());
     }
 
+    /** Reads a result into memory or a temporary file, and closes the source. The copy is independent of any transaction and lasts until it or the session is closed.
+     *
+     * @param maxRows the maximum number of rows, or 0 for all */
+    ScrollableRows materialize(Rows source, long maxRows);
     /** Sets the listener for online index builds that subsequent statements wait for. */
     void setBuildListener(IndexBuildListener listener);
 

@@ -25,6 +25,8 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.memory.QueryMemory;
 
 /**
  * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
@@ -76,6 +78,11 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         long nanos = clock.getAsLong() - start;
         List<String> lines =
                 new ArrayList<>(explained.explain(new Explainer(options.costs(), options.timing(), profile)));
+        QueryMemory memory = session.context().memory();
+        if (memory.peakBytes() > 0 || memory.spilledBytes() > 0) {
+            lines.add("Memory: peak=" + MemoryAccount.formatSize(memory.peakBytes()) + " spilled="
+                    + MemoryAccount.formatSize(memory.spilledBytes()));
+        }
         if (options.timing()) {
             lines.add("Execution time: " + Profile.formatTime(nanos));
         }

@@ -16,7 +16,10 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
@@ -27,7 +30,7 @@ public final class ExecutionContext implements EvaluationContext {
     private final Parameters parameters;
     private final Cancellation cancellation;
     private final Instant statementTime;
-    private final MemoryBudget memory;
+    private final QueryMemory memory;
     private final SessionInfo session;
     private final Entropy entropy;
     private final VersionResolver versions;
@@ -37,12 +40,13 @@ public final class ExecutionContext implements EvaluationContext {
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
-        private @Nullable Map<Integer, RowBuffer> workTables;
+        private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
         private @Nullable Profile profile;
+        private @Nullable Reservation valueMemory;
     }
 
     /**
@@ -53,7 +57,7 @@ public final class ExecutionContext implements EvaluationContext {
             Parameters parameters,
             Cancellation cancellation,
             Instant statementTime,
-            MemoryBudget memory,
+            QueryMemory memory,
             SessionInfo session,
             Entropy entropy,
             VersionResolver versions) {
@@ -135,8 +139,22 @@ public final class ExecutionContext implements EvaluationContext {
         bindings.rowGoal = rows;
     }
 
-    public MemoryBudget memory() {
+    public QueryMemory memory() {
         return memory;
+    }
+    /** Sets the reservation for computed values and returns the previous one. */
+    @Nullable
+    Reservation swapValueMemory(@Nullable Reservation reservation) {
+        Reservation previous = bindings.valueMemory;
+        bindings.valueMemory = reservation;
+        return previous;
+    }
+
+    @Override
+    public void onComputed(SqlType type, Object value) {
+        if (bindings.valueMemory != null) {
+            bindings.valueMemory.add(type.heapBytes(value));
+        }
     }
 
     @Override
@@ -166,15 +184,15 @@ public final class ExecutionContext implements EvaluationContext {
         bindings.correlations.put(correlationId, row);
     }
 
-    public void setWorkTable(int id, RowBuffer rows) {
+    public void setWorkTable(int id, RowSpool rows) {
         if (bindings.workTables == null) {
             bindings.workTables = new HashMap<>();
         }
         bindings.workTables.put(id, rows);
     }
 
-    public RowBuffer workTable(int id) {
-        RowBuffer rows = bindings.workTables == null ? null : bindings.workTables.get(id);
+    public RowSpool workTable(int id) {
+        RowSpool rows = bindings.workTables == null ? null : bindings.workTables.get(id);
         if (rows == null) {
             throw TarnException.internal("work table " + id + " is read outside its recursion");
         }

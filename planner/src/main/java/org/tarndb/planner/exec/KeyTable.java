@@ -1,228 +1,132 @@
 package org.tarndb.planner.exec;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
-import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
-import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
 
-/**
- * A hash table that assigns consecutive numbers, starting at 0, to distinct keys. NULL is treated as an ordinary value.
- * Not thread-safe.
- */
-public abstract sealed class KeyTable implements AutoCloseable {
-    private final MemoryBudget memory;
-    private final String operatorName;
-    private long reservedBytes;
+/** An in-memory hash table that assigns consecutive numbers, starting at 0, to distinct keys. NULL is treated as an ordinary value. Not thread-safe. */
+public final class KeyTable {
+    public static final int ABSENT = -1;
 
-    KeyTable(MemoryBudget memory, String operatorName) {
+    private static final int INITIAL_SLOTS = 16;
+    private static final int SLOT_BYTES_PER_KEY = 4 * Long.BYTES;
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
+    private final SqlType[] types;
+    private final BatchBuilder keys;
+    private final Reservation memory;
+    /** Slots for linear probing: 0, or a hash code in the high half and the key number plus 1 in the low half. */
+    private long[] slots = new long[INITIAL_SLOTS];
+    /** Creates a table that adds its growth to a reservation, which the caller releases. */
+    public KeyTable(List<SqlType> types, Reservation memory) {
+        this.types = new SqlType[types.size()];
+        Arrays.setAll(
+                this.types, i -> ComparisonType.of(types.get(i), types.get(i)).target());
+        this.keys = new BatchBuilder(types);
         this.memory = memory;
-        this.operatorName = operatorName;
     }
 
-    /**
-     * Creates a table with one key column per comparison type.
-     *
-     * @param operatorName the operator name to report if the memory budget is exceeded
-     */
-    public static KeyTable of(List<ComparisonType> commonTypes, MemoryBudget memory, String operatorName) {
-        return commonTypes.size() == 1 && commonTypes.get(0).representation() == Representation.LONG
-                ? new LongKeyTable(memory, operatorName)
-                : new ObjectKeyTable(commonTypes, memory, operatorName);
+    public int size() {
+        return keys.size();
     }
-
-    /** Returns the comparison types for keys that are compared only with keys of the same SQL types. */
-    public static List<ComparisonType> comparisonTypes(List<SqlType> types) {
-        return types.stream().map(type -> ComparisonType.of(type, type)).toList();
+    /** Returns the keys, each at the position of its number. */
+    public ColumnVector[] keys() {
+        return keys.columns();
     }
-
     /** Adds the key at a vector position if it is absent, and returns its number. */
-    public abstract int add(ColumnVector[] keys, int position);
+    public int add(ColumnVector[] key, int position) {
+        int hash = hash(key, position);
+        int slot = slotOf(key, position, hash);
+        return slots[slot] == 0 ? insert(key, position, hash, slot) : (int) slots[slot] - 1;
+    }
+    /** Adds a key and returns whether it was absent. */
+    public boolean addIfAbsent(ColumnVector[] key, int position) {
+        int next = size();
+        return add(key, position) == next;
+    }
 
-    /** Returns the number of the key at a vector position, or -1 if it is absent. */
-    public abstract int find(ColumnVector[] keys, int position);
-
-    /** Adds each row of a batch as a key, and returns the rows that were not already present. */
-    public final Batch addAll(Batch batch) {
-        int[] selection = new int[batch.size()];
-        int count = 0;
-        for (int row = 0; row < batch.size(); row++) {
-            int position = batch.position(row);
-            int previousSize = size();
-            if (add(batch.columns(), position) == previousSize) {
-                selection[count++] = position;
+    private int insert(ColumnVector[] key, int position, int hash, int slot) {
+        long before = keys.bytes();
+        keys.add(key, position);
+        memory.add(keys.bytes() - before + SLOT_BYTES_PER_KEY);
+        slots[slot] = ((long) hash << Integer.SIZE) | size();
+        if (size() > slots.length / 2) {
+            grow();
+        }
+        return size() - 1;
+    }
+    /** Returns the number of the key at a vector position, or {@link #ABSENT}. */
+    public int find(ColumnVector[] key, int position) {
+        return (int) slots[slotOf(key, position, hash(key, position))] - 1;
+    }
+    /** Returns a hash code that is the same for equal keys. */
+    public int hash(ColumnVector[] key, int position) {
+        long hash = 0;
+        for (int i = 0; i < key.length; i++) {
+            long value = key[i].isNull(position)
+                    ? GOLDEN_RATIO
+                    : key[i] instanceof LongVector longs
+                            ? longs.values()[position]
+                            : types[i].hashKey(Objects.requireNonNull(key[i].get(position)))
+                                    .hashCode();
+            hash = (hash + value) * GOLDEN_RATIO;
+            hash ^= hash >>> Integer.SIZE;
+        }
+        return (int) ((hash * GOLDEN_RATIO) >>> Integer.SIZE);
+    }
+    /** Returns the slot that contains the key, or the empty slot where it would be inserted. */
+    private int slotOf(ColumnVector[] key, int position, int hash) {
+        int mask = slots.length - 1;
+        for (int slot = hash & mask; ; slot = (slot + 1) & mask) {
+            long entry = slots[slot];
+            if (entry == 0 || ((int) (entry >>> Integer.SIZE) == hash && matches(key, position, (int) entry - 1))) {
+                return slot;
             }
         }
-        return batch.select(selection, count);
     }
 
-    public abstract int size();
-
-    final void reserve(long bytes) {
-        memory.reserve(bytes, operatorName);
-        reservedBytes += bytes;
-    }
-
-    @Override
-    public final void close() {
-        memory.release(reservedBytes);
-        reservedBytes = 0;
-    }
-
-    /** An open-addressing table with linear probing for keys that are a single long. */
-    private static final class LongKeyTable extends KeyTable {
-        private static final int NONE = -1;
-
-        private long[] keys = new long[16];
-        /** The key number in each slot, or NONE if the slot is empty. The load factor is at most 0.5. */
-        private int[] slots = new int[32];
-
-        private int size;
-        private int numberOfNull = NONE;
-
-        LongKeyTable(MemoryBudget memory, String operatorName) {
-            super(memory, operatorName);
-            Arrays.fill(slots, NONE);
+    private boolean matches(ColumnVector[] key, int position, int number) {
+        ColumnVector[] stored = keys.columns();
+        for (int i = 0; i < key.length; i++) {
+            boolean equal = key[i] instanceof LongVector longs && !longs.isNull(position) && !stored[i].isNull(number)
+                    ? longs.values()[position] == ((LongVector) stored[i]).values()[number]
+                    : areEqual(types[i], key[i].get(position), stored[i].get(number));
+            if (!equal) {
+                return false;
+            }
         }
+        return true;
+    }
 
-        @Override
-        public int add(ColumnVector[] vectors, int position) {
-            if (vectors[0].isNull(position)) {
-                if (numberOfNull == NONE) {
-                    numberOfNull = append(0);
+    private static boolean areEqual(SqlType type, @Nullable Object a, @Nullable Object b) {
+        return Objects.equals(a, b) || (a != null && b != null && type.compare(a, b) == 0);
+    }
+
+    private void grow() {
+        long[] old = slots;
+        slots = new long[Math.multiplyExact(old.length, 2)];
+        int mask = slots.length - 1;
+        for (long entry : old) {
+            if (entry != 0) {
+                int slot = (int) (entry >>> Integer.SIZE) & mask;
+                while (slots[slot] != 0) {
+                    slot = (slot + 1) & mask;
                 }
-                return numberOfNull;
-            }
-            long key = ((LongVector) vectors[0]).values()[position];
-            int slot = slotOf(key);
-            if (slots[slot] == NONE) {
-                int number = append(key);
-                slots[slot] = number;
-                if (size * 2 > slots.length) {
-                    grow();
-                }
-                return number;
-            }
-            return slots[slot];
-        }
-
-        @Override
-        public int find(ColumnVector[] vectors, int position) {
-            return vectors[0].isNull(position)
-                    ? numberOfNull
-                    : slots[slotOf(((LongVector) vectors[0]).values()[position])];
-        }
-
-        @Override
-        public int size() {
-            return size;
-        }
-
-        /** Returns the slot that contains the key, or the empty slot where it would be inserted. */
-        private int slotOf(long key) {
-            long hash = key * 0x9E3779B97F4A7C15L;
-            int mask = slots.length - 1;
-            int slot = (int) (hash >>> 32) & mask;
-            while (slots[slot] != NONE && keys[slots[slot]] != key) {
-                slot = (slot + 1) & mask;
-            }
-            return slot;
-        }
-
-        private int append(long key) {
-            if (size == keys.length) {
-                reserve(8L * size);
-                keys = Arrays.copyOf(keys, size * 2);
-            }
-            keys[size] = key;
-            return size++;
-        }
-
-        private void grow() {
-            reserve(4L * slots.length);
-            slots = new int[slots.length * 2];
-            Arrays.fill(slots, NONE);
-            for (int number = 0; number < size; number++) {
-                if (number != numberOfNull) {
-                    slots[slotOf(keys[number])] = number;
-                }
+                slots[slot] = entry;
             }
         }
     }
 
-    /** A table for keys of any type and column count, backed by a HashMap. */
-    private static final class ObjectKeyTable extends KeyTable {
-        private static final int ENTRY_BYTES = 64;
-
-        private final ComparisonType[] commonTypes;
-        private final Map<@Nullable Object, Integer> numbers = new HashMap<>();
-
-        /** A multicolumn key with a cached hash code. */
-        private record Composite(@Nullable Object[] values, int hash) {
-            @Override
-            public boolean equals(@Nullable Object other) {
-                return other instanceof Composite that && hash == that.hash && Arrays.equals(values, that.values);
-            }
-
-            @Override
-            public int hashCode() {
-                return hash;
-            }
-        }
-
-        ObjectKeyTable(List<ComparisonType> commonTypes, MemoryBudget memory, String operatorName) {
-            super(memory, operatorName);
-            this.commonTypes = commonTypes.toArray(new ComparisonType[0]);
-        }
-
-        @Override
-        public int add(ColumnVector[] keys, int position) {
-            Object key = key(keys, position);
-            Integer existing = numbers.get(key);
-            if (existing != null) {
-                return existing;
-            }
-            long bytes = ENTRY_BYTES;
-            for (int i = 0; i < commonTypes.length; i++) {
-                bytes += HeapSize.of(commonTypes[i].target(), keys[i].get(position));
-            }
-            reserve(bytes);
-            int number = numbers.size();
-            numbers.put(key, number);
-            return number;
-        }
-
-        @Override
-        public int find(ColumnVector[] keys, int position) {
-            Integer existing = numbers.get(key(keys, position));
-            return existing == null ? -1 : existing;
-        }
-
-        @Override
-        public int size() {
-            return numbers.size();
-        }
-
-        private @Nullable Object key(ColumnVector[] keys, int position) {
-            if (commonTypes.length == 1) {
-                return hashable(0, keys, position);
-            }
-            @Nullable Object[] values = new @Nullable Object[commonTypes.length];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = hashable(i, keys, position);
-            }
-            return new Composite(values, Arrays.hashCode(values));
-        }
-
-        private @Nullable Object hashable(int column, ColumnVector[] keys, int position) {
-            Object value = keys[column].get(position);
-            return value == null ? null : commonTypes[column].hashKey(value);
+    public void clear() {
+        if (size() > 0) {
+            keys.clear();
+            slots = new long[INITIAL_SLOTS];
         }
     }
 }

@@ -1,13 +1,14 @@
 package org.tarndb.planner.exec;
 
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 
 /** An iterator over the output batches of a plan node during one execution. Not thread-safe. */
 public interface Operator extends AutoCloseable {
     /**
-     * Returns the next non-empty batch, or null if there are no more rows. Invalidates the previous batch.
+     * Returns the next non-empty batch, or null if there are no more rows.
      *
      * @throws org.tarndb.storage.error.TarnException if an expression fails; QUERY_CANCELED, QUERY_TIMEOUT or
      *     OUT_OF_MEMORY
@@ -32,5 +33,22 @@ public interface Operator extends AutoCloseable {
                 close.run();
             }
         };
+    }
+
+    /** Allows, but does not require, the operator to omit the rows that a filter on an output column rejects. */
+    default void offerFilter(int column, RuntimeFilter filter) {}
+    /** Returns an operator that transforms each batch and skips empty results. Closing it closes this operator. */
+    default Operator map(UnaryOperator<Batch> transform) {
+        return of(
+                () -> {
+                    for (Batch batch; (batch = next()) != null; ) {
+                        Batch result = transform.apply(batch);
+                        if (result.size() > 0) {
+                            return result;
+                        }
+                    }
+                    return null;
+                },
+                this::close);
     }
 }

@@ -9,7 +9,6 @@ import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
-import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
@@ -26,24 +25,9 @@ public final class PlanRows implements Rows {
 
     /** Opens a plan. {@code columns} must have one entry per output column. */
     public PlanRows(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
-        this(plan.open(context), columns, context.cancellation());
-    }
-
-    public PlanRows(Operator operator, List<ResultColumn> columns, Cancellation cancellation) {
         this.columns = columns;
-        this.cancellation = cancellation;
-        this.operator = operator;
-    }
-
-    /** Runs a plan to completion and returns its rows from memory. */
-    public static PlanRows buffered(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
-        RowBuffer result = new RowBuffer(plan.outputTypes(), context.memory(), "Result");
-        try (Operator rows = plan.open(context)) {
-            for (Batch batch; (batch = rows.next()) != null; ) {
-                result.append(batch);
-            }
-        }
-        return new PlanRows(result.scan(), columns, Cancellation.never());
+        this.cancellation = context.cancellation();
+        this.operator = plan.open(context);
     }
 
     @Override
@@ -92,7 +76,7 @@ public final class PlanRows implements Rows {
 
     @Override
     public Object getObject(int column) {
-        Object value = ((ObjectVector) vector(column)).values()[position];
+        Object value = get(column);
         if (value == null) {
             throw TarnException.internal("column " + column + " is unexpectedly null");
         }

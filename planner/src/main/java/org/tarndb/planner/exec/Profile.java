@@ -3,8 +3,12 @@ package org.tarndb.planner.exec;
 import java.util.IdentityHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.txn.memory.MemoryAccount;
 
 /** The row counts and run times of the plan nodes in one execution, for EXPLAIN ANALYZE. Not thread-safe. */
 public final class Profile {
@@ -12,11 +16,14 @@ public final class Profile {
 
     private final LongSupplier nanoTime;
     private final Map<Plan, Counters> nodes = new IdentityHashMap<>();
+    /** The sum of the spilled bytes of all nodes. */
+    private long attributedBytes;
 
     private static final class Counters {
         long loops;
         long rows;
         long nanos;
+        long spilledBytes;
     }
 
     public Profile(LongSupplier nanoTime) {
@@ -26,18 +33,25 @@ public final class Profile {
     Operator open(Plan plan, ExecutionContext context) {
         Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
         counters.loops++;
-        long opened = nanoTime.getAsLong();
-        Operator operator = plan.createOperator(context);
-        counters.nanos += nanoTime.getAsLong() - opened;
+        Operator operator = Objects.requireNonNull(measure(counters, context, () -> plan.createOperator(context)));
         return Operator.of(
                 () -> {
-                    long start = nanoTime.getAsLong();
-                    Batch batch = operator.next();
-                    counters.nanos += nanoTime.getAsLong() - start;
+                    Batch batch = measure(counters, context, operator::next);
                     counters.rows += batch == null ? 0 : batch.size();
                     return batch;
                 },
                 operator::close);
+    }
+
+    private <T> @Nullable T measure(Counters counters, ExecutionContext context, Supplier<@Nullable T> step) {
+        long start = nanoTime.getAsLong();
+        long spilledByCallers = context.memory().spilledBytes() - attributedBytes;
+        T result = step.get();
+        counters.nanos += nanoTime.getAsLong() - start;
+        long spilled = context.memory().spilledBytes() - attributedBytes - spilledByCallers;
+        counters.spilledBytes += spilled;
+        attributedBytes += spilled;
+        return result;
     }
 
     /** Describes a node's totals over all of its runs. The time includes its inputs. */
@@ -46,6 +60,9 @@ public final class Profile {
         return counters == null
                 ? "(never executed)"
                 : "(actual rows=" + counters.rows + " loops=" + counters.loops
+                        + (counters.spilledBytes > 0
+                                ? " spilled=" + MemoryAccount.formatSize(counters.spilledBytes)
+                                : "")
                         + (timing ? " time=" + formatTime(counters.nanos) : "") + ")";
     }
 

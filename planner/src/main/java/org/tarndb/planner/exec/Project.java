@@ -2,11 +2,12 @@ package org.tarndb.planner.exec;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that evaluates a list of expressions for each input row. */
@@ -48,31 +49,42 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
 
     private static final class ProjectOperator implements Operator {
         private final Operator input;
+        private final BatchCursor rows;
         private final List<CompiledExpr> expressions;
         private final ExecutionContext context;
+        private final ExpressionMemory memory;
 
         ProjectOperator(Operator input, List<CompiledExpr> expressions, ExecutionContext context) {
             this.input = input;
+            this.rows = new BatchCursor(input);
             this.expressions = expressions;
             this.context = context;
+            this.memory = new ExpressionMemory(expressions, context);
         }
 
         @Override
         public @Nullable Batch next() {
-            Batch batch = input.next();
-            if (batch == null) {
-                return null;
+            context.cancellation().throwIfCancelled();
+            Batch batch = rows.next(memory.maxRows());
+            return batch == null
+                    ? null
+                    : memory.track(
+                            batch.size(),
+                            () -> batch.withColumns(CompiledExpr.evaluateAll(expressions, batch, context)));
+        }
+
+        @Override
+        public void offerFilter(int column, RuntimeFilter filter) {
+            if (expressions.get(column).source() instanceof ColumnRef source
+                    && expressions.stream().noneMatch(expression -> Exprs.isVolatile(expression.source()))) {
+                input.offerFilter(source.index(), filter);
             }
-            ColumnVector[] columns = new ColumnVector[expressions.size()];
-            for (int i = 0; i < columns.length; i++) {
-                columns[i] = expressions.get(i).evaluate(batch, context);
-            }
-            return batch.withColumns(columns);
         }
 
         @Override
         public void close() {
             input.close();
+            memory.release();
         }
     }
 }

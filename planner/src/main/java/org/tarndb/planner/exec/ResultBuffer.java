@@ -1,34 +1,93 @@
 package org.tarndb.planner.exec;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.ListRows;
-import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.ScrollableRows;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.SessionMemory;
 
-/** A buffer for a result that must be complete before the client reads it. Its size counts against a memory budget. */
-public final class ResultBuffer {
-
+/** A result that is complete before the client reads it. It spills to disk if necessary. Not thread-safe. */
+public final class ResultBuffer implements ScrollableRows {
     private final List<ResultColumn> columns;
-    private final List<SqlType> types;
-    private final List<@Nullable Object[]> rows = new ArrayList<>();
-    private final MemoryBudget memory;
-
-    public ResultBuffer(List<ResultColumn> columns, MemoryBudget memory) {
-        this.columns = columns;
-        this.types = columns.stream().map(ResultColumn::type).toList();
-        this.memory = memory;
+    private final RowSpool rows;
+    private final Runnable onClose;
+    private long index = -1;
+    /** Creates an empty result that lives no longer than the statement that owns {@code memory}. */
+    public ResultBuffer(List<ResultColumn> columns, QueryMemory memory) {
+        this(columns, memory, () -> {});
     }
 
-    /** Adds a row without copying it. Throws OUT_OF_MEMORY. */
+    private ResultBuffer(List<ResultColumn> columns, QueryMemory memory, Runnable onClose) {
+        this.columns = columns;
+        this.rows = new RowSpool(columns.stream().map(ResultColumn::type).toList(), memory);
+        this.onClose = onClose;
+    }
+    /** Runs a plan to completion. */
+    public static ResultBuffer of(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        ResultBuffer result = new ResultBuffer(columns, context.memory());
+        try (Operator input = plan.open(context)) {
+            result.rows.addAll(input);
+            return result;
+        } catch (RuntimeException | Error e) {
+            result.close();
+            throw e;
+        }
+    }
+    /** Reads up to {@code maxRows} rows, or all rows for 0, into a result that outlives its statement. Closes the source. */
+    public static ResultBuffer copyOf(Rows source, long maxRows, SessionMemory session) {
+        QueryMemory memory = session.newQuery();
+        try (source) {
+            ResultBuffer result = new ResultBuffer(source.columns(), memory, memory::close);
+            while ((maxRows == 0 || result.size() < maxRows) && source.next()) {
+                result.add(source.toArray());
+            }
+            return result;
+        } catch (RuntimeException | Error e) {
+            memory.close();
+            throw e;
+        }
+    }
+
     public void add(@Nullable Object[] row) {
-        memory.reserve(HeapSize.ofRow(types, row), "The result");
         rows.add(row);
     }
 
-    public Result toResult() {
-        return Result.ofRows(new ListRows(columns, rows));
+    @Override
+    public List<ResultColumn> columns() {
+        return columns;
+    }
+
+    @Override
+    public long size() {
+        return rows.size();
+    }
+
+    @Override
+    public boolean next() {
+        return moveTo(index + 1);
+    }
+
+    @Override
+    public boolean moveTo(long row) {
+        index = Math.max(-1, Math.min(row, size()));
+        boolean exists = index >= 0 && index < size();
+        if (exists) {
+            rows.page(index); // Reports a read error here instead of in a getter.
+        }
+        return exists;
+    }
+
+    @Override
+    public @Nullable Object get(int column) {
+        RowSpool.Page page = rows.page(index);
+        return page.rows().column(column).get(page.position(index));
+    }
+
+    @Override
+    public void close() {
+        rows.close();
+        onClose.run();
     }
 }

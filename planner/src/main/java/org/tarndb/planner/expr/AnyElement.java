@@ -61,7 +61,7 @@ public record AnyElement(Expr operand, Expr array, Expr test) implements Composi
                     // A parameter or constant is the same object in every row, so it is hashed once per batch.
                     if (value != previous) {
                         previous = value;
-                        candidates = value == null ? null : matcher.prepare(List.of(elements(value)), context);
+                        candidates = value == null ? null : matcher.prepare(elements(value), context);
                     }
                     result.set(i, candidates == null ? null : candidates.match(new @Nullable Object[] {left.get(i)}));
                 }

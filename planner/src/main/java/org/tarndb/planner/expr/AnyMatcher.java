@@ -2,10 +2,13 @@ package org.tarndb.planner.expr;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
@@ -41,36 +44,60 @@ public final class AnyMatcher {
                 && call.arguments().stream().allMatch(ColumnRef.class::isInstance);
     }
 
-    /** Prepares candidates for repeated searches, hashing them if the test is an equality. */
-    public Candidates prepare(List<Batch> batches, EvaluationContext context) {
-        if (isEquality(test.source())) {
-            return hash(batches, context);
+    /** Returns the type in which values are compared if the test is an equality, and otherwise null. */
+    public @Nullable ComparisonType equalityType() {
+        return isEquality(test.source())
+                ? ComparisonType.of(
+                        operandTypes.get(0),
+                        Exprs.children(test.source()).get(1).type())
+                : null;
+    }
+    /** Prepares the elements of an array for repeated searches, hashing them if the test is an equality. */
+    Candidates prepare(Batch elements, EvaluationContext context) {
+        ComparisonType type = equalityType();
+        if (type == null) {
+            return operands -> scan(operands, new ArrayDeque<>(List.of(elements))::poll, context);
         }
-        return operands -> {
-            Iterator<Batch> remaining = batches.iterator();
-            return scan(operands, () -> remaining.hasNext() ? remaining.next() : null, context);
-        };
+        Set<Object> keys = new HashSet<>();
+        return hash(
+                new ArrayDeque<>(List.of(elements))::poll,
+                value -> keys.add(type.hashKey(value)),
+                value -> keys.contains(type.hashKey(value)),
+                context);
     }
 
-    private Candidates hash(List<Batch> batches, EvaluationContext context) {
-        SqlType left = operandTypes.get(0);
+    /** Loads candidates into the caller's set, which holds non-null values of the {@link #equalityType}. */
+    public Candidates hash(
+            Supplier<@Nullable Batch> batches,
+            Consumer<Object> add,
+            Predicate<Object> contains,
+            EvaluationContext context) {
         SqlType right = Exprs.children(test.source()).get(1).type();
-        ComparisonType type = ComparisonType.of(left, right);
+        ComparisonType type = Objects.requireNonNull(equalityType());
         ZoneId zone = Exprs.dependsOnSession(test.source()) ? context.session().zone() : ZoneOffset.UTC;
-        Set<@Nullable Object> keys = new HashSet<>();
-        for (Batch batch : batches) {
+        boolean empty = true;
+        boolean hasNull = false;
+        for (Batch batch; (batch = batches.get()) != null; ) {
             context.cancellation().throwIfCancelled();
             for (int row = 0; row < batch.size(); row++) {
                 Object value = batch.column(0).get(batch.position(row));
-                keys.add(value == null ? null : type.hashKey(type.convert(value, right, zone)));
+                empty = false;
+                hasNull |= value == null;
+                if (value != null) {
+                    add.accept(type.convert(value, right, zone));
+                }
             }
         }
+        if (empty) {
+            return operands -> false;
+        }
+        Boolean whenAbsent = hasNull ? null : Boolean.FALSE;
         return operands -> {
             Object value = operands[0];
-            if (value != null && keys.contains(type.hashKey(type.convert(value, left, zone)))) {
-                return true;
+            if (value == null) {
+                return null;
             }
-            return !keys.isEmpty() && (value == null || keys.contains(null)) ? null : Boolean.FALSE;
+            return contains.test(type.convert(value, operandTypes.get(0), zone)) ? Boolean.TRUE : whenAbsent;
         };
     }
 

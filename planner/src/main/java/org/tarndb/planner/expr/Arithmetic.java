@@ -22,7 +22,12 @@ final class Arithmetic {
         return switch (call.type().representation()) {
             case LONG -> new LongArithmetic(call);
             case DOUBLE -> new DoubleArithmetic(call);
-            default -> new FunctionEvaluator(call, decimal((Intrinsic) call.function()));
+            default -> {
+                ScalarFunction function = decimal((Intrinsic) call.function());
+                yield DecimalArithmetic.supports(call)
+                        ? new DecimalArithmetic(call, function)
+                        : new FunctionEvaluator(call, function);
+            }
         };
     }
 

@@ -61,7 +61,7 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
                     context.cancellation().throwIfCancelled(); // One long NUMERIC can take many milliseconds.
                 }
                 int i = input.position(row);
-                result.set(i, Casts.cast(values.get(i), from, to, zone));
+                store(result, i, Casts.cast(values.get(i), from, to, zone), context);
             }
             return result;
         }

@@ -6,6 +6,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.DecimalVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Numbers;
@@ -71,6 +72,19 @@ final class ComparisonEvaluator extends CompiledExpr {
         }
     }
 
+    /** Compares the values at their common scale, as 128-bit integers. */
+    private void compareDecimals(Batch input, DecimalVector a, DecimalVector b, boolean[] result) {
+        long leftFactor = a.factorTo(b.scale());
+        long rightFactor = b.factorTo(a.scale());
+        for (int row = 0; row < input.size(); row++) {
+            int i = input.position(row);
+            long x = a.values()[i];
+            long y = b.values()[i];
+            int high = Long.compare(Math.multiplyHigh(x, leftFactor), Math.multiplyHigh(y, rightFactor));
+            result[i] = accepts(high != 0 ? high : Long.compareUnsigned(x * leftFactor, y * rightFactor));
+        }
+    }
+
     private void compareDoubles(Batch input, double[] a, double[] b, boolean[] result) {
         int size = input.size();
         for (int row = 0; row < size; row++) {
@@ -81,6 +95,10 @@ final class ComparisonEvaluator extends CompiledExpr {
 
     private void compareObjects(Batch input, ColumnVector a, ColumnVector b, BooleanVector result) {
         boolean[] values = result.values();
+        if (a instanceof DecimalVector first && b instanceof DecimalVector second) {
+            compareDecimals(input, first, second, values);
+            return;
+        }
         for (int row = 0; row < input.size(); row++) {
             int i = input.position(row);
             Object x = a.get(i);

@@ -1,10 +1,14 @@
 package org.tarndb.planner.expr;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.ObjectVector;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Representation;
 
 /** An expression compiled for evaluation over batches. Immutable and thread-safe. */
@@ -12,6 +16,8 @@ public abstract class CompiledExpr {
     static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
     private final Expr source;
+    /** Computed on first use. A race only repeats the computation. */
+    private @Nullable Boolean largeValues;
 
     CompiledExpr(Expr source) {
         this.source = source;
@@ -56,6 +62,39 @@ public abstract class CompiledExpr {
     /** Evaluates an expression that has no column references. */
     public final @Nullable Object value(EvaluationContext context) {
         return evaluate(ONE_ROW, context).get(0);
+    }
+
+    /** Evaluates several expressions for the selected rows. */
+    public static ColumnVector[] evaluateAll(List<CompiledExpr> expressions, Batch input, EvaluationContext context) {
+        ColumnVector[] vectors = new ColumnVector[expressions.size()];
+        for (int i = 0; i < vectors.length; i++) {
+            vectors[i] = expressions.get(i).evaluate(input, context);
+        }
+        return vectors;
+    }
+    /** Returns whether evaluation may allocate strings, arrays or other values of unbounded size. */
+    public final boolean mayComputeLargeValues() {
+        Boolean known = largeValues;
+        if (known == null) {
+            known = Exprs.contains(source, CompiledExpr::allocatesLargeValue);
+            largeValues = known;
+        }
+        return known;
+    }
+
+    private static boolean allocatesLargeValue(Expr node) {
+        boolean computed = node instanceof CastExpr cast
+                ? !Casts.isIdentity(cast.operand().type(), cast.type())
+                : node instanceof Subquery
+                        || (node instanceof Call call && call.function() instanceof FunctionDefinition);
+        return computed && node.type().width() == 0;
+    }
+    /** Stores a computed value and accounts for its memory. */
+    final void store(ColumnVector result, int position, @Nullable Object value, EvaluationContext context) {
+        result.set(position, value);
+        if (value != null && result instanceof ObjectVector) {
+            context.onComputed(source.type(), value);
+        }
     }
 
     /** Returns the representation of the vectors returned by {@link #evaluate}. */

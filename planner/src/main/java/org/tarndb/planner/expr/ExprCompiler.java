@@ -23,6 +23,9 @@ import org.tarndb.storage.type.SqlType;
  */
 public final class ExprCompiler {
 
+    /** Larger values are not folded, because the plan cache would keep them. */
+    private static final int MAX_FOLDED_BYTES = Batch.MAX_BYTES / 16;
+
     private ExprCompiler() {}
 
     public static CompiledExpr compile(Expr expr) {
@@ -63,7 +66,10 @@ public final class ExprCompiler {
         try {
             Object value = node.evaluate(CompiledExpr.ONE_ROW, ConstantContext.INSTANCE)
                     .get(0);
-            return new ConstantEvaluator(expr, node.representation(), value);
+            boolean large = value != null
+                    && !(node instanceof CoercionEvaluator)
+                    && expr.type().heapBytes(value) > MAX_FOLDED_BYTES;
+            return large ? new PerBatchEvaluator(node) : new ConstantEvaluator(expr, node.representation(), value);
         } catch (TarnException e) {
             return new PerBatchEvaluator(node);
         }

@@ -19,9 +19,7 @@ import org.tarndb.storage.type.SqlType;
  * An evaluator that calls a function once per row. It skips NULL arguments of strict functions, checks the range of
  * numeric results, and translates Java's overflow exceptions, so that implementations need not.
  */
-final class FunctionEvaluator extends CompiledExpr {
-    /** The limit for the total length of the strings in one result vector. */
-    private static final long MAX_BATCH_LENGTH = Runtime.getRuntime().maxMemory() / 4;
+class FunctionEvaluator extends CompiledExpr {
 
     private final List<CompiledExpr> operands;
     private final ScalarFunction function;
@@ -43,30 +41,20 @@ final class FunctionEvaluator extends CompiledExpr {
 
     @Override
     public ColumnVector evaluate(Batch input, EvaluationContext context) {
-        ColumnVector[] vectors = new ColumnVector[operands.size()];
-        for (int i = 0; i < vectors.length; i++) {
-            vectors[i] = operands.get(i).evaluate(input, context);
-        }
+        return compute(evaluateAll(operands, input, context), input, context);
+    }
+    /** Computes the result from the values of the operands. */
+    ColumnVector compute(ColumnVector[] vectors, Batch input, EvaluationContext context) {
         ColumnVector result = ColumnVector.of(type.representation(), input.positions());
         Arguments arguments = prototype.withContext(context);
-        long length = 0;
         for (int row = 0; row < input.size(); row++) {
             if (row > 0) {
-                checkLimits(length, context);
+                context.cancellation().throwIfCancelled();
             }
             int position = input.position(row);
-            Object value = read(vectors, position, arguments) ? apply(arguments) : null;
-            length += value instanceof String text ? text.length() : value instanceof byte[] bytes ? bytes.length : 0;
-            result.set(position, value);
+            store(result, position, read(vectors, position, arguments) ? apply(arguments) : null, context);
         }
         return result;
-    }
-
-    private void checkLimits(long length, EvaluationContext context) {
-        context.cancellation().throwIfCancelled();
-        if (length > MAX_BATCH_LENGTH) {
-            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "results of " + name + " need too much memory");
-        }
     }
 
     /** Loads the arguments of a row, and returns whether the function must be called. */

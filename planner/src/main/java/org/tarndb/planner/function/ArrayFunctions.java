@@ -177,7 +177,7 @@ final class ArrayFunctions implements FunctionLibrary {
 
     /** Checks the number of elements of a result before it is allocated. */
     static int checkLength(long length) {
-        ResultSize.check(length * 2 * Long.BYTES);
+        ResultSize.checkHeapBytes(length * 8 * Long.BYTES);
         return (int) length;
     }
 

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.SqlType;
 
 /** The per-execution state available to expressions. Not thread-safe. */
 public interface EvaluationContext {
@@ -28,4 +29,7 @@ public interface EvaluationContext {
      */
     @Nullable
     Object correlation(int correlationId, int index);
+
+    /** Accounts for the memory of a value that an expression has computed. Throws OUT_OF_MEMORY if the pool is full. */
+    default void onComputed(SqlType type, Object value) {}
 }

@@ -5,8 +5,8 @@ import org.tarndb.storage.error.TarnException;
 
 /** The size limit for computed values, which keeps one function call from exhausting the application's heap. */
 public final class ResultSize {
-    /** The maximum number of characters or bytes. */
-    public static final int MAX = 64 << 20;
+    /** The maximum number of characters or bytes: 1/32 of the maximum heap, up to 64 MiB. */
+    public static final int MAX = (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private ResultSize() {}
 
@@ -27,5 +27,10 @@ public final class ResultSize {
     public static void append(StringBuilder result, String text) {
         check((long) result.length() + text.length());
         result.append(text);
+    }
+
+    /** Checks the estimated heap size of an array or a JSON tree. The limit is the memory that building the longest string takes. */
+    public static void checkHeapBytes(long bytes) {
+        check(bytes / 4);
     }
 }

@@ -142,7 +142,8 @@ final class JoinPlanner {
         Candidate inner = planner.plan(side(request, !swap), RequiredProperties.NONE);
         List<HashJoin.Key> keys = swap ? request.condition.swappedKeys() : request.condition.keys();
         Plan plan = HashJoin.of(
-                outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind));
+                        outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind))
+                .withOrder(request.required.hasOrder() && outer.ordered());
         double probes = outer.rows() * request.fractionRead();
         double cost = outer.cost()
                 + inner.cost()
@@ -157,7 +158,8 @@ final class JoinPlanner {
         Candidate outer = planOuter(request, false, preservesOrder(kind));
         Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE);
         Plan plan = NestedLoopJoin.of(
-                outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind));
+                        outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind))
+                .withOrder(request.required.hasOrder() && outer.ordered());
         double cost = outer.cost()
                 + inner.cost()
                 + inner.rows()

@@ -21,10 +21,12 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.ScramVerifier;
+import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
+import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
@@ -45,6 +47,7 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -58,7 +61,11 @@ public final class DefaultSession implements Session {
     private final SqlEngine engine;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
+
     private final SessionIdentity identity = new SessionIdentity(this);
+
+    private final SessionMemory memory;
+
     private final List<String> startupWarnings;
     private final Runnable onClose;
     private final ExternalAccess access;
@@ -84,6 +91,7 @@ public final class DefaultSession implements Session {
         this.startupWarnings = startupWarnings;
         this.onClose = onClose;
         this.engine = engine;
+        this.memory = engine.database().newSessionMemory();
         this.transaction = new SessionTransaction(
                 engine.database(), new SessionRowEvaluator(engine.checks(), this::currentContext));
         this.settings = new SessionSettings(
@@ -185,6 +193,15 @@ public final class DefaultSession implements Session {
         }
     }
 
+    @Override
+    public ScrollableRows materialize(Rows source, long maxRows) {
+        return ResultBuffer.copyOf(source, maxRows, memory);
+    }
+
+    SessionMemory memory() {
+        return memory;
+    }
+
     /** Ends the implicit transaction of a script, unless the client controls the transaction. */
     void endScript(boolean succeeded) {
         transaction.endScript();
@@ -254,7 +271,7 @@ public final class DefaultSession implements Session {
         }
         Rows rows = result.rows();
         // Validating the plan has already opened every table snapshot that the rows will read.
-        return rows != null && context.holdsSnapshots()
+        return rows != null && context.holdsResources()
                 ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
                 : result;
     }
@@ -379,7 +396,8 @@ public final class DefaultSession implements Session {
 
     private StatementContext context(Parameters parameters, Cancellation cancellation) {
         return new StatementContext(
-                engine.database(), settings.info(), parameters, cancellation, warnings, externalAccess());
+
+                engine.database(), memory, settings.info(), parameters, cancellation, warnings, externalAccess());
     }
 
     private ExternalAccess externalAccess() {
@@ -402,6 +420,7 @@ public final class DefaultSession implements Session {
 
     SessionIdentity identity() {
         return identity;
+
     }
 
     private DefaultPreparedSql requireOwned(PreparedSql statement) {
@@ -681,6 +700,7 @@ public final class DefaultSession implements Session {
             try {
                 stop();
                 engine.removeSession(this);
+                memory.close();
                 transaction.rollback();
                 transaction.locks().releaseSessionLocks();
                 String temporarySchema = searchPath().temporarySchema();

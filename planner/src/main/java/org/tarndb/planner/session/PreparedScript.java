@@ -17,8 +17,6 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
-import org.tarndb.planner.exec.MemoryBudget;
-import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -74,7 +72,7 @@ record PreparedScript(
     /** Runs the statements until one fails. */
     Result execute(DefaultSession session, Parameters parameters, Cancellation cancellation) {
         List<Result> results = new ArrayList<>();
-        MemoryBudget memory = MemoryBudget.ofDefault();
+
         session.transaction().beginScript();
         try {
             for (ScriptStatement statement : statements) {
@@ -82,9 +80,10 @@ record PreparedScript(
                 Parameters own = parameters.slice(Math.min(range.offset, parameters.count()), range.count);
                 results.add(buffer(
                         session.execute(session.prepare(statement.text(), 0, cancellation), own, 0, cancellation),
-                        memory));
+                        session));
             }
         } catch (TarnException e) {
+            results.forEach(Result::discard);
             throw locate(e, statements.get(results.size()));
         } finally {
             session.endScript(results.size() == statements.size());
@@ -93,17 +92,9 @@ record PreparedScript(
     }
 
     /** Completes a query, so that its errors and side effects precede the next statement. */
-    private static Result buffer(Result result, MemoryBudget memory) {
-        try (Rows rows = result.rows()) {
-            if (rows == null) {
-                return result;
-            }
-            ResultBuffer buffer = new ResultBuffer(rows.columns(), memory);
-            while (rows.next()) {
-                buffer.add(rows.toArray());
-            }
-            return buffer.toResult();
-        }
+    private static Result buffer(Result result, DefaultSession session) {
+        Rows rows = result.rows();
+        return rows == null ? result : Result.ofRows(session.materialize(rows, 0));
     }
 
     private static TarnException locate(TarnException error, ScriptStatement statement) {

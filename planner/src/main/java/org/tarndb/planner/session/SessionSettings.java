@@ -73,6 +73,11 @@ final class SessionSettings {
                 () -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos),
                 text -> slowStatementNanos =
                         text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text));
+        define(
+                "work_mem",
+                "0",
+                () -> printSize(session.memory().operatorLimitBytes()),
+                text -> session.memory().setOperatorLimitBytes(parseSize("work_mem", text)));
         defineTransactionParameters(session.transaction());
         defineIdentityParameters(session.identity());
         defineCompatibilityParameters();
@@ -151,7 +156,7 @@ final class SessionSettings {
         defineStored("standard_conforming_strings", "on", "on|true");
         defineStored("synchronous_commit", "on", BOOLEAN + "|local");
         defineStored("transaction_timeout", "0", "0");
-        defineStored("work_mem", "4MB", "\\d+ *([kmg]b)?");
+
         defineStored("xmloption", "content", "content|document");
         Map.of("server_encoding", "UTF8", "server_version", "18.0", "server_version_num", "180000")
                 .forEach((name, value) -> define(name, value, () -> value, text -> {
@@ -316,6 +321,28 @@ final class SessionSettings {
             throw invalidValue(name, text).withHint("Specify milliseconds or a value such as '5s', up to 24 days.");
         }
         return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** Parses a size in bytes. The default unit is kilobytes. */
+    private static long parseSize(String name, String text) {
+        Matcher matcher = Pattern.compile("(\\d{1,9}) *(b|kb|mb|gb|)")
+                .matcher(text.strip().toLowerCase(Locale.ROOT));
+        if (!matcher.matches()) {
+            throw invalidValue(name, text).withHint("Specify a size such as '64MB'.");
+        }
+        return Long.parseLong(matcher.group(1))
+                << switch (matcher.group(2)) {
+                    case "b" -> 0;
+                    case "mb" -> 20;
+                    case "gb" -> 30;
+                    default -> 10;
+                };
+    }
+
+    private static String printSize(long bytes) {
+        List<String> units = List.of("B", "kB", "MB", "GB");
+        int unit = Math.min(Long.numberOfTrailingZeros(bytes) / 10, units.size() - 1);
+        return bytes == 0 ? "0" : (bytes >> (10 * unit)) + units.get(unit);
     }
 
     private static String printDuration(long nanos) {

@@ -1,17 +1,21 @@
 package org.tarndb.planner.vector;
 
+import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A group of rows stored as column vectors.
  *
  * <p>A <em>position</em> is an index into the vectors. An optional <em>selection</em> lists, in ascending order, the
- * positions that hold the batch's rows, so a filter need not copy values. A batch is valid until the next call to the
- * operator that returned it.
+ * positions that hold the batch's rows, so a filter need not copy values. Operators do not reuse the vectors of a batch.
  */
 public final class Batch {
     /** The target number of positions per batch. */
     public static final int CAPACITY = 1024;
+    /** The estimated heap size at which a batch of wide rows ends early. */
+    public static final int MAX_BYTES =
+            (int) Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 512);
 
     private final ColumnVector[] columns;
     private final int positions;
@@ -38,6 +42,50 @@ public final class Batch {
     /** Returns a view that selects the first {@code count} positions in an ascending array. */
     public Batch select(int[] selection, int count) {
         return new Batch(columns, positions, selection, count);
+    }
+
+    /** Returns a view of {@code count} consecutive rows. */
+    public Batch slice(int from, int count) {
+        if (from == 0) {
+            return new Batch(columns, count == 0 ? 0 : position(count - 1) + 1, selection, count);
+        }
+        int[] kept = new int[count];
+        for (int i = 0; i < count; i++) {
+            kept[i] = position(from + i);
+        }
+        return select(kept, count);
+    }
+    /** Returns a view of the rows whose positions pass a test, which is called once per row, in order. */
+    public Batch filter(IntPredicate test) {
+        int[] kept = new int[size];
+        int count = 0;
+        for (int row = 0; row < size; row++) {
+            int position = position(row);
+            if (test.test(position)) {
+                kept[count++] = position;
+            }
+        }
+        return select(kept, count);
+    }
+    /** Returns a view of the listed columns. */
+    public Batch project(int[] indexes) {
+        ColumnVector[] kept = new ColumnVector[indexes.length];
+        for (int i = 0; i < kept.length; i++) {
+            kept[i] = columns[indexes[i]];
+        }
+        return withColumns(kept);
+    }
+    /** Returns a view with one more column at the end. */
+    public Batch withColumn(ColumnVector last) {
+        ColumnVector[] all = Arrays.copyOf(columns, columns.length + 1);
+        all[columns.length] = last;
+        return withColumns(all);
+    }
+    /** Returns a view without one column. */
+    public Batch withoutColumn(int index) {
+        ColumnVector[] kept = Arrays.copyOf(columns, columns.length - 1);
+        System.arraycopy(columns, index + 1, kept, index, kept.length - index);
+        return withColumns(kept);
     }
 
     public ColumnVector column(int index) {

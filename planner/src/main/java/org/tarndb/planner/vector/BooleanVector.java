@@ -41,4 +41,9 @@ public final class BooleanVector extends ColumnVector {
     void fill(Object value) {
         Arrays.fill(values, (Boolean) value);
     }
+
+    @Override
+    Object array() {
+        return values;
+    }
 }

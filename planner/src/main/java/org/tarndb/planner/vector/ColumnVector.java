@@ -1,5 +1,6 @@
 package org.tarndb.planner.vector;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Representation;
@@ -8,7 +9,7 @@ import org.tarndb.storage.type.Representation;
  * The values of one column in a batch. The producer fills the vector, and consumers treat it as read-only. The array
  * element at a NULL position is undefined. Not thread-safe.
  */
-public abstract sealed class ColumnVector permits BooleanVector, LongVector, DoubleVector, ObjectVector {
+public abstract sealed class ColumnVector permits BooleanVector, LongVector, DoubleVector, DecimalVector, ObjectVector {
     private final int capacity;
     /** The null flags, allocated when the first NULL is set. */
     private boolean @Nullable [] nulls;
@@ -28,7 +29,9 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
 
     /** Creates a vector with the same value at every position. */
     public static ColumnVector constant(Representation representation, @Nullable Object value, int capacity) {
-        ColumnVector vector = of(representation, capacity);
+        ColumnVector vector = value instanceof BigDecimal decimal && DecimalVector.fits(decimal)
+                ? new DecimalVector(capacity, decimal.scale())
+                : of(representation, capacity);
         if (value == null) {
             vector.setAllNull();
         } else {
@@ -88,13 +91,35 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         }
     }
 
-    /** Copies a value like {@link #copy}, but may overwrite a position that was already written. */
-    public final void replace(int position, ColumnVector source, int sourcePosition) {
-        if (nulls != null) {
-            nulls[position] = false;
-        }
-        copy(position, source, sourcePosition);
+    /** Returns a copy with a larger capacity. */
+    public final ColumnVector grow(int newCapacity) {
+        ColumnVector copy = newVector(newCapacity);
+        System.arraycopy(array(), 0, copy.array(), 0, capacity);
+        copy.nulls = nulls == null ? null : Arrays.copyOf(nulls, newCapacity);
+        return copy;
     }
+    /** Returns a vector that has the value from {@code sources[p]} at each selected position {@code p} of a batch. */
+    public final ColumnVector gather(int[] sources, Batch target) {
+        ColumnVector result = newVector(target.positions());
+        if (nulls == null && array() instanceof long[] from && result.array() instanceof long[] to) {
+            for (int row = 0; row < target.size(); row++) {
+                int position = target.position(row);
+                to[position] = from[sources[position]];
+            }
+        } else {
+            for (int row = 0; row < target.size(); row++) {
+                int position = target.position(row);
+                result.copy(position, this, sources[position]);
+            }
+        }
+        return result;
+    }
+
+    ColumnVector newVector(int newCapacity) {
+        return of(representation(), newCapacity);
+    }
+
+    abstract Object array();
 
     abstract Object box(int position);
 

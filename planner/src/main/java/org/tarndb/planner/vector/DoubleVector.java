@@ -41,4 +41,9 @@ public final class DoubleVector extends ColumnVector {
     void fill(Object value) {
         Arrays.fill(values, (Double) value);
     }
+
+    @Override
+    Object array() {
+        return values;
+    }
 }

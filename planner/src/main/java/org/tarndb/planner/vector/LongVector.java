@@ -41,4 +41,9 @@ public final class LongVector extends ColumnVector {
     void fill(Object value) {
         Arrays.fill(values, (Long) value);
     }
+
+    @Override
+    Object array() {
+        return values;
+    }
 }

@@ -36,11 +36,17 @@ public final class ObjectVector extends ColumnVector {
 
     @Override
     void copyValue(int position, ColumnVector source, int sourcePosition) {
-        values[position] = ((ObjectVector) source).values[sourcePosition];
+        values[position] =
+                source instanceof ObjectVector objects ? objects.values[sourcePosition] : source.box(sourcePosition);
     }
 
     @Override
     void fill(Object value) {
         Arrays.fill(values, value);
+    }
+
+    @Override
+    Object array() {
+        return values;
     }
 }

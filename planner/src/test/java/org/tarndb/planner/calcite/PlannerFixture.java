@@ -21,7 +21,6 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
-import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.VersionResolver;
@@ -38,6 +37,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
+import org.tarndb.txn.memory.SessionMemory;
 
 /** An in-memory database that plans every query with Calcite, bypassing the fast path for simple statements. */
 final class PlannerFixture implements AutoCloseable {
@@ -47,6 +47,7 @@ final class PlannerFixture implements AutoCloseable {
             Database.openInMemory("queries" + NUMBER.incrementAndGet(), Env.system(), DatabaseOptions.defaults());
     private final SqlEngine engine = new SqlEngine(database, () -> {});
     private final DefaultSession session = engine.openSession();
+    final SessionMemory memory = database.newSessionMemory();
     private final InformationSchema systemViews = new InformationSchema(database);
 
     /** The operators of a statement and its metadata. */
@@ -115,7 +116,7 @@ final class PlannerFixture implements AutoCloseable {
                 parameters,
                 Cancellation.never(),
                 Instant.parse("2024-02-29T12:00:00Z"),
-                MemoryBudget.ofDefault(),
+                memory.newQuery(),
                 new SessionInfo("TESTER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 Entropy.system(),
                 VersionResolver.CURRENT);

@@ -13,6 +13,7 @@ import org.tarndb.storage.error.TarnException;
 /** Compares the results of random queries with H2, with secondary indexes enabled and disabled. */
 class RandomQueriesTest {
     private static final int QUERIES = 120;
+    private static final long SPILLING_LIMIT_BYTES = 1024;
     private static final long SEED = 20240229;
 
     @Test
@@ -25,6 +26,7 @@ class RandomQueriesTest {
                 load(tarn, h2, seed);
                 QueryGenerator queries = new QueryGenerator(seed);
                 for (int i = 0; i < QUERIES; i++) {
+                    tarn.memory.setOperatorLimitBytes(i % 2 * SPILLING_LIMIT_BYTES);
                     compare(tarn, h2, queries.next(), seed);
                 }
             }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -15,7 +16,11 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -38,10 +43,12 @@ public final class PlanRunner {
         }
     };
 
+    private static final long SPILLING_LIMIT_BYTES = 1500;
+
     private PlanRunner() {}
 
     static ExecutionContext context() {
-        return context(MemoryBudget.DEFAULT_BYTES);
+        return context(0);
     }
 
     static ExecutionContext context(long memoryBytes) {
@@ -50,20 +57,27 @@ public final class PlanRunner {
 
     public static ExecutionContext context(
             ReadView view, Parameters parameters, long memoryBytes, Cancellation cancellation) {
+        SessionMemory memory = new SessionMemory(
+                new MemoryAccount(1L << 30), SortFiles.in(new SimulatedFileSystem(), Path.of("/tmp")));
+        memory.setOperatorLimitBytes(memoryBytes);
         return new ExecutionContext(
                 view,
                 parameters,
                 cancellation,
                 Instant.EPOCH,
-                new MemoryBudget(memoryBytes),
+                memory.newQuery(),
                 new SessionInfo("USER", SearchPath.DEFAULT, "TEST", ZoneOffset.UTC, SessionServices.NONE),
                 new Random(1)::nextLong,
                 VersionResolver.CURRENT);
     }
 
-    /** Returns all rows of a plan. Also checks that no batch is empty and that closing releases all memory. */
+    /** Returns all rows of a plan. Also checks that spilling does not change them, that no batch is empty and that closing releases all memory. */
     public static List<List<@Nullable Object>> run(Plan plan) {
-        return run(plan, context());
+        List<List<@Nullable Object>> rows = run(plan, context());
+        if (!sorted(rows).equals(sorted(run(plan, context(SPILLING_LIMIT_BYTES))))) {
+            throw new AssertionError("spilling changed the result of " + plan.describe());
+        }
+        return rows;
     }
 
     public static List<List<@Nullable Object>> run(Plan plan, ExecutionContext context) {

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.aggregate.Aggregate;
-import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.scan.ValuesScan;
@@ -276,27 +275,6 @@ class SortAndSetTest {
         assertEquals(
                 List.of("[1]", "[2]", "[3]", "[4]", "[5]"),
                 PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, 1, true, 1))));
-    }
-
-    @Test
-    void bufferingOperatorsEnforceMemoryBudget() {
-        List<@Nullable Object[]> rows = new ArrayList<>();
-        for (int i = 0; i < 20_000; i++) {
-            rows.add(new @Nullable Object[] {(long) i, "text " + i, 0.5});
-        }
-        TestRows input = TestRows.of(TYPES, rows);
-        List<Plan> plans = List.of(
-                new Sort(input, List.of(new SortKey(1, false, false))),
-                Aggregate.of(input, List.of(1), List.of(), 1),
-                HashJoin.of(input, input, JoinKind.INNER, List.of(new HashJoin.Key(0, 0, false)), null, 1),
-                new SetOperation(SetKind.EXCEPT, true, List.of(input, input), 1));
-        for (Plan plan : plans) {
-            ExecutionContext context =
-                    PlanRunner.context(PlanRunner.context().view(), new Parameters(0), 200_000, Cancellation.never());
-            TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context), plan.describe());
-            assertEquals(ErrorCode.OUT_OF_MEMORY, e.code(), plan.describe());
-            assertEquals(0, context.memory().usedBytes(), plan.describe());
-        }
     }
 
     @Test

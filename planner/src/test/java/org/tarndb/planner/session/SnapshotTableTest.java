@@ -20,10 +20,11 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.MemoryBudget;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.snapshot.ColumnRange;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.VersionSelector;
@@ -35,7 +36,8 @@ class SnapshotTableTest {
             new SnapshotColumn("name", SqlType.VARCHAR, true),
             new SnapshotColumn("n", SqlType.BIGINT, true));
 
-    private final InMemoryDatabase db = new InMemoryDatabase();
+    private final InMemoryDatabase db =
+            new InMemoryDatabase(Env.system(), DatabaseOptions.defaults().withMemoryLimitBytes(16 << 20));
     private final Client client = db.connect();
     private MemoryTable table = new MemoryTable("");
     private String snapshot = "";
@@ -484,12 +486,12 @@ class SnapshotTableTest {
 
     @Test
     void countsAgainstQueryMemoryLimit() {
-        String large = "x".repeat((int) (MemoryBudget.DEFAULT_BYTES / 2));
+        String large = "x".repeat((int) (db.database().memory().limitBytes() / 2));
         List<SnapshotColumn> columns =
                 List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("b", SqlType.VARCHAR, true));
         table.add(Instant.EPOCH, columns, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, large, large}), 1);
         TarnException e = client.fails(ErrorCode.OUT_OF_MEMORY, "SELECT name, b FROM " + snapshot);
-        assertMessageContains("SnapshotScan", e);
+        assertMessageContains("query memory limit", e);
         assertNothingIsOpen();
         assertEquals("[[1]]", client.text("SELECT id FROM " + snapshot));
     }

@@ -1,15 +1,11 @@
 package org.tarndb.storage.sort;
 
-import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.sort.SortedRun.SpillReader;
-import org.tarndb.storage.sort.SortedRun.SpillWriter;
 
 /**
  * An external merge sort for byte strings with optional values. Entries that exceed the memory budget spill to
@@ -20,21 +16,15 @@ import org.tarndb.storage.sort.SortedRun.SpillWriter;
 public final class EntrySorter implements AutoCloseable {
     private static final int MAX_BLOCK_BYTES = 64 << 10;
     private static final int MIN_BLOCK_BYTES = 1 << 10;
-    private static final int MAX_FAN_IN = 64;
-    private static final int ENTRIES_BETWEEN_CHECKS = 1 << 10;
-    private static final int BYTES_BETWEEN_CHECKS = 1 << 20;
+    private static final int MAX_FAN_IN = 256;
 
     private final SortOptions options;
     private final boolean withValues;
     private final int blockBytes;
-    private final int fanIn;
+    private long largestBlockBytes;
     private @Nullable SortBuffer buffer;
     /** Spilled runs, oldest first. */
     private final Deque<SortedRun> runs = new ArrayDeque<>();
-    /** Temporary files to delete on close, including any whose creation failed. */
-    private final List<Path> files = new ArrayList<>();
-
-    private final List<SpillReader> readers = new ArrayList<>();
 
     /**
      * Creates a sorter.
@@ -45,8 +35,8 @@ public final class EntrySorter implements AutoCloseable {
     public EntrySorter(SortOptions options, long expectedEntries, boolean withValues) {
         this.options = options;
         this.withValues = withValues;
-        this.blockBytes = (int) Math.max(MIN_BLOCK_BYTES, Math.min(MAX_BLOCK_BYTES, options.memoryBytes() / 16));
-        this.fanIn = (int) Math.max(2, Math.min(MAX_FAN_IN, options.memoryBytes() / blockBytes / 2));
+        this.blockBytes = (int) Math.max(MIN_BLOCK_BYTES, Math.min(MAX_BLOCK_BYTES, options.memoryBytes() / 64));
+        this.largestBlockBytes = blockBytes;
         this.buffer = new SortBuffer(options.memoryBytes(), expectedEntries, withValues);
     }
 
@@ -58,6 +48,7 @@ public final class EntrySorter implements AutoCloseable {
      */
     public void add(byte[] bytes, int start, int end, byte @Nullable [] value) {
         SortBuffer current = requireBuffer();
+        largestBlockBytes = Math.max(largestBlockBytes, (long) end - start + (value == null ? 0 : value.length));
         if (!current.add(bytes, start, end, value)) {
             spill(current);
             if (!current.add(bytes, start, end, value)) {
@@ -87,69 +78,36 @@ public final class EntrySorter implements AutoCloseable {
         }
         spill(current);
         buffer = null;
+        int fanIn = (int) Math.max(2, Math.min(MAX_FAN_IN, options.memoryBytes() / largestBlockBytes / 2));
         while (runs.size() > fanIn) {
             mergeOldest(Math.min(fanIn, runs.size() - fanIn + 1));
         }
-        return merge(List.copyOf(runs));
+        return new RunMerge(List.copyOf(runs));
     }
 
     private void spill(SortBuffer full) {
         PrefixSort.sort(full, options.cancellationCheck());
-        runs.add(write(new BufferEntries(full)));
+        write(new BufferEntries(full));
         full.clear();
     }
 
     /** Merges the oldest runs into one. They are the shortest, because merged runs go to the end of the queue. */
     private void mergeOldest(int count) {
-        List<SortedRun> merged = new ArrayList<>();
+        write(new RunMerge(runs.stream().limit(count).toList()));
         for (int i = 0; i < count; i++) {
-            merged.add(runs.remove());
-        }
-        runs.add(write(merge(merged)));
-        closeReaders();
-        for (SortedRun run : merged) {
-            options.files().delete(run.file());
-            files.remove(run.file());
+            runs.remove().delete();
         }
     }
 
-    private SortedRun write(SortedEntries entries) {
-        Path file = options.files().reservePath();
-        files.add(file);
-        try (SpillWriter writer = new SpillWriter(file, options.files().create(file), blockBytes, withValues)) {
-            long bytesAtLastCheck = 0;
-            for (int i = 1; entries.next(); i++) {
-                writer.add(entries.bytes(), entries.start(), entries.end(), withValues ? entries.value() : null);
-                if (i % ENTRIES_BETWEEN_CHECKS == 0
-                        || writer.bytesWritten() - bytesAtLastCheck > BYTES_BETWEEN_CHECKS) {
-                    bytesAtLastCheck = writer.bytesWritten();
-                    options.cancellationCheck().run();
-                }
-            }
-            SortedRun run = writer.finish();
-            options.onSpill().accept(run.bytes());
-            return run;
-        }
+    private void write(SortedEntries entries) {
+        SortedRun run = new SortedRun(options, blockBytes, withValues);
+        runs.add(run);
+        options.onSpill().accept(run.write(entries));
     }
 
-    private SortedEntries merge(List<SortedRun> sources) {
-        for (SortedRun run : sources) {
-            readers.add(new SpillReader(
-                    run, options.files().open(run.file()), blockBytes, withValues, options.cancellationCheck()));
-        }
-        return new RunMerge(List.copyOf(readers));
-    }
-
-    /** Closes the readers and ignores errors, which cannot affect data that has already been read. */
-    private void closeReaders() {
-        for (SpillReader reader : readers) {
-            try {
-                reader.close();
-            } catch (TarnException e) {
-                continue;
-            }
-        }
-        readers.clear();
+    /** Returns the approximate heap size of the result of {@link #sort}, in bytes. */
+    public long resultBytes() {
+        return runs.isEmpty() ? options.memoryBytes() : runs.size() * largestBlockBytes;
     }
 
     /**
@@ -159,9 +117,8 @@ public final class EntrySorter implements AutoCloseable {
     @Override
     public void close() {
         buffer = null;
-        closeReaders();
-        files.forEach(options.files()::delete);
-        files.clear();
+        runs.forEach(SortedRun::delete);
+        runs.clear();
     }
 
     /** A cursor over a sorted in-memory buffer. */
@@ -207,13 +164,13 @@ public final class EntrySorter implements AutoCloseable {
     /** A k-way merge of sorted runs. It does not close the readers. Not thread-safe. */
     private static final class RunMerge implements SortedEntries {
         /** The first {@code size} elements form a min-heap ordered by current entry. */
-        private final SpillReader[] readers;
+        private final SortedRun[] readers;
 
         private int size;
         private boolean started;
 
-        RunMerge(List<SpillReader> readers) {
-            this.readers = readers.toArray(new SpillReader[0]);
+        RunMerge(List<SortedRun> readers) {
+            this.readers = readers.toArray(new SortedRun[0]);
         }
 
         @Override
@@ -242,7 +199,7 @@ public final class EntrySorter implements AutoCloseable {
         }
 
         private void siftDown(int index) {
-            SpillReader reader = readers[index];
+            SortedRun reader = readers[index];
             int position = index;
             while (2 * position + 1 < size) {
                 int child = 2 * position + 1;
@@ -258,7 +215,7 @@ public final class EntrySorter implements AutoCloseable {
             readers[position] = reader;
         }
 
-        private static int compare(SpillReader a, SpillReader b) {
+        private static int compare(SortedRun a, SortedRun b) {
             return Arrays.compareUnsigned(a.bytes(), a.start(), a.end(), b.bytes(), b.start(), b.end());
         }
 

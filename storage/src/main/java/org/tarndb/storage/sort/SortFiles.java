@@ -4,9 +4,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -30,14 +33,49 @@ public final class SortFiles {
     private final FileSystem files;
     private final SpillDirectory directory;
     private final String prefix;
-    private final AtomicLong lastNumber = new AtomicLong();
+    private final AtomicLong lastNumber;
     /** Files whose deletion failed and must be retried. */
-    private final Queue<Path> leftovers = new ConcurrentLinkedQueue<>();
+    private final Queue<Path> leftovers;
+
+    private final Set<SpillFile> openFiles = ConcurrentHashMap.newKeySet();
+    private final LongConsumer onGrowth;
 
     private SortFiles(FileSystem files, SpillDirectory directory, String prefix) {
         this.files = files;
         this.directory = directory;
         this.prefix = prefix;
+        this.lastNumber = new AtomicLong();
+        this.leftovers = new ConcurrentLinkedQueue<>();
+        this.onGrowth = bytes -> {};
+    }
+
+    private SortFiles(SortFiles parent, LongConsumer onGrowth) {
+        this.files = parent.files;
+        this.directory = parent.directory;
+        this.prefix = parent.prefix;
+        this.lastNumber = parent.lastNumber;
+        this.leftovers = parent.leftovers;
+        this.onGrowth = onGrowth;
+    }
+    /** Returns a manager for a group of files in the same directory, which reports the bytes appended to them. */
+    public SortFiles newGroup(LongConsumer onGroupGrowth) {
+        return new SortFiles(this, onGroupGrowth);
+    }
+    /** Deletes the remaining files of this group. No other thread may be using them. */
+    public void deleteAll() {
+        openFiles.forEach(SpillFile::close);
+    }
+
+    void register(SpillFile file) {
+        openFiles.add(file);
+    }
+
+    boolean unregister(SpillFile file) {
+        return openFiles.remove(file);
+    }
+
+    void onGrowth(long bytes) {
+        onGrowth.accept(bytes);
     }
 
     /** Uses a dedicated directory, which is created on first use. */

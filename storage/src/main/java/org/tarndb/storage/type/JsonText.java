@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -23,6 +24,9 @@ import org.tarndb.storage.type.Json.JsonString;
 public final class JsonText {
     /** The nesting limit, which keeps recursive operations within a thread's stack. */
     private static final int MAX_DEPTH = 500;
+
+    private static final long MAX_TREE_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final int NODE_BYTES = 64;
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -55,10 +59,12 @@ public final class JsonText {
 
     /** Returns the keys of an object with the original text of their values, including duplicates. */
     public static List<Map.Entry<String, String>> members(String objectText) {
+        TreeSize size = new TreeSize(MAX_TREE_BYTES);
         return read(objectText, parser -> {
             List<Map.Entry<String, String>> members = new ArrayList<>();
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();
+                size.add(2 * NODE_BYTES);
                 members.add(Map.entry(key, sourceOfValue(parser, objectText)));
             }
             return members;
@@ -67,9 +73,11 @@ public final class JsonText {
 
     /** Returns the original text of each element of an array. */
     public static List<String> elements(String arrayText) {
+        TreeSize size = new TreeSize(MAX_TREE_BYTES);
         return read(arrayText, parser -> {
             List<String> elements = new ArrayList<>();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
+                size.add(NODE_BYTES);
                 elements.add(sourceOfValue(parser, arrayText));
             }
             return elements;
@@ -87,29 +95,52 @@ public final class JsonText {
     }
 
     static Json parse(String text) {
-        return read(text, JsonText::readValue);
+        return read(text, parser -> readValue(parser, new TreeSize(MAX_TREE_BYTES)));
+    }
+    /** Parses a stored value, which must stay readable even if it exceeds the limit for new input. */
+    static Json parseStored(String text) {
+        return read(text, parser -> readValue(parser, new TreeSize(Long.MAX_VALUE)));
+    }
+    /** The heap size of a tree under construction, which can be many times that of its text. */
+    private static final class TreeSize {
+        private long remainingBytes;
+
+        TreeSize(long maxBytes) {
+            this.remainingBytes = maxBytes;
+        }
+
+        void add(long bytes) {
+            remainingBytes -= bytes;
+            if (remainingBytes < 0) {
+                throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "JSON value is too large for the heap");
+            }
+        }
     }
 
-    private static Json readValue(JsonParser parser) throws IOException {
+    private static Json readValue(JsonParser parser, TreeSize size) throws IOException {
+        size.add(NODE_BYTES);
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 Map<String, Json> members = new HashMap<>();
                 for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                     parser.nextToken();
-                    members.put(checkString(key), readValue(parser));
+                    members.put(checkString(key), readValue(parser, size));
                 }
                 yield JsonObject.of(members);
             }
             case START_ARRAY -> {
                 List<Json> elements = new ArrayList<>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    elements.add(readValue(parser));
+                    elements.add(readValue(parser, size));
                 }
                 yield new JsonArray(elements);
             }
             case VALUE_STRING -> new JsonString(checkString(parser.getText()));
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-                new JsonNumber(Numbers.round(Numbers.parse(parser.getText(), SqlType.NUMERIC), SqlType.NUMERIC));
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                BigDecimal number = Numbers.round(Numbers.parse(parser.getText(), SqlType.NUMERIC), SqlType.NUMERIC);
+                size.add((long) number.precision() + number.scale());
+                yield new JsonNumber(number);
+            }
             case VALUE_TRUE, VALUE_FALSE -> new JsonBoolean(parser.getBooleanValue());
             default -> Json.NULL;
         };

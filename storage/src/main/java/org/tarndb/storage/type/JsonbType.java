@@ -80,7 +80,7 @@ final class JsonbType extends SqlType {
 
     @Override
     public Object decode(byte[] bytes, int from, int to) {
-        return Json.parse(Utf8.decode(bytes, from, to - from));
+        return JsonText.parseStored(Utf8.decode(bytes, from, to - from));
     }
 
     @Override

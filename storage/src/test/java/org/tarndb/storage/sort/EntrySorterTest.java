@@ -213,8 +213,7 @@ class EntrySorterTest {
         SimulatedFileSystem files = new SimulatedFileSystem();
         files.fail(Operation.WRITE, "/db/tmp/*", 2, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
         TarnException failure = trySort(files, entries(Distribution.RANDOM, new Random(2), 600));
-        assertTrue(
-                failure != null && String.valueOf(failure.getMessage()).contains("give the index build more memory"));
+        assertTrue(failure != null && String.valueOf(failure.getMessage()).contains("give the statement more memory"));
         assertEquals(List.of(), files.allFiles());
     }
 

@@ -5,7 +5,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The memory budget shared by a database's transactions and version history. All sizes are estimated heap bytes.
+ * The memory pool shared by a database's transactions, queries and version history. All sizes are estimated heap bytes.
  * Thread-safe.
  */
 public final class MemoryAccount {
@@ -14,7 +14,15 @@ public final class MemoryAccount {
     /** A transaction is large if it holds more than one sixteenth of the limit. */
     private static final int LARGE_TRANSACTION_DIVISOR = 16;
 
+    /** An operator needs this much memory to spill efficiently. */
+    private static final long MIN_OPERATOR_BYTES = 128 << 10;
+    /** Queries may exceed a smaller pool up to this size, so that they can still run. */
+    private static final long MIN_QUERY_LIMIT_BYTES = 8 << 20;
+
     private final long limitBytes;
+    private final AtomicLong queryBytes = new AtomicLong();
+    private final AtomicLong spilledBytes = new AtomicLong();
+    private final AtomicLong spilledStatements = new AtomicLong();
     private final AtomicLong transactionBytes = new AtomicLong();
     private volatile long historyBytes;
     private volatile Evictable history = bytes -> false;
@@ -61,7 +69,7 @@ public final class MemoryAccount {
 
     /** Returns the amount by which usage exceeds the limit, or 0. */
     public long excessBytes() {
-        return Math.max(0, transactionBytes.get() + historyBytes - limitBytes);
+        return Math.max(0, transactionBytes.get() + competingQueryBytes() + historyBytes - limitBytes);
     }
 
     /**
@@ -73,6 +81,7 @@ public final class MemoryAccount {
         long ceiling = held + bytes > limitBytes / LARGE_TRANSACTION_DIVISOR
                 ? limitBytes - limitBytes / RESERVE_DIVISOR
                 : limitBytes;
+        ceiling -= competingQueryBytes();
         while (true) {
             long used = transactionBytes.get();
             long missing = used + historyBytes + bytes - ceiling;
@@ -92,6 +101,54 @@ public final class MemoryAccount {
         }
     }
 
+    /** Returns the memory held by query operators and stored results. */
+    public long queryBytes() {
+        return queryBytes.get();
+    }
+    /** Returns the number of bytes that statements have written to temporary files since the database opened. */
+    public long spilledBytes() {
+        return spilledBytes.get();
+    }
+    /** Returns the number of statements that have written temporary files since the database opened. */
+    public long spilledStatements() {
+        return spilledStatements.get();
+    }
+
+    void recordSpill(long bytes, boolean firstOfStatement) {
+        spilledBytes.addAndGet(bytes);
+        if (firstOfStatement) {
+            spilledStatements.incrementAndGet();
+        }
+    }
+    /** Returns the size up to which an operator may grow: twice the memory that is still free for queries. An operator therefore leaves a third of what it found to the operators that start later. */
+    long operatorShareBytes() {
+        long free = Math.min(limitBytes / 2, limitBytes - transactionBytes.get()) - queryBytes.get();
+        return Math.max(MIN_OPERATOR_BYTES, 2 * free);
+    }
+    /** Returns the query memory that competes with transactions and history. Queries cannot displace more than half of the pool. */
+    private long competingQueryBytes() {
+        return Math.min(queryBytes.get(), limitBytes / 2);
+    }
+
+    void addQueryBytes(long change) {
+        long total = queryBytes.addAndGet(change);
+        if (change <= 0) {
+            return;
+        }
+        if (total > Math.max(limitBytes, MIN_QUERY_LIMIT_BYTES)) {
+            queryBytes.addAndGet(-change);
+            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "query memory limit exceeded")
+                    .withDetail("Running statements need " + formatSize(total) + ", and the limit is "
+                            + formatSize(limitBytes) + ".")
+                    .withHint("Use smaller values, close unused results, or increase memory_limit.");
+        }
+        long excess = excessBytes();
+        if (excess > 0) {
+            cache.evict(excess);
+            history.evict(excess);
+        }
+    }
+
     TarnException limitExceededError(long bytes, long held) {
         return new TarnException(ErrorCode.OUT_OF_MEMORY, "transaction memory limit exceeded")
                 .withDetail("The transaction holds " + formatSize(held) + " and needs " + formatSize(bytes)
@@ -100,7 +157,8 @@ public final class MemoryAccount {
                 .withHint("Commit more often or increase memory_limit.");
     }
 
-    private static String formatSize(long bytes) {
+    /** Formats a size for messages, rounding up to kilobytes. */
+    public static String formatSize(long bytes) {
         long kilobytes = (bytes + 1023) >> 10;
         return kilobytes < 10 << 10 ? kilobytes + " KB" : (kilobytes >> 10) + " MB";
     }

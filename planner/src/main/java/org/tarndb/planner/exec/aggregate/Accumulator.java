@@ -21,9 +21,13 @@ public abstract class Accumulator {
     /** Adds the argument values at a vector position to a group. The implementation must handle NULL arguments. */
     public abstract void add(ColumnVector[] arguments, int position, int group);
 
-    /** Undoes an earlier {@link #add}. Returns false, without any change, if that cannot be done exactly. */
-    public boolean remove(ColumnVector[] arguments, int position, int group) {
-        return false;
+    /** Resets a group to the state for no rows. */
+    public abstract void clear(int group);
+    /** Adds the rows of one group to another. They count as later rows. Requires {@link #isMergeable}. */
+    public abstract void merge(int target, int source);
+    /** Returns false if the state consists of the rows themselves. Each result can then be written only once, in group order and after the last row. */
+    public boolean isMergeable() {
+        return true;
     }
 
     /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. */
@@ -37,6 +41,6 @@ public abstract class Accumulator {
     /** Writes the result for a group to a vector position. */
     public abstract void writeResult(int group, ColumnVector destination, int position);
 
-    /** Releases any memory reserved from the budget. */
+    /** Releases any buffered rows. */
     public void release() {}
 }

@@ -5,18 +5,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Decimals;
-import org.tarndb.planner.vector.BooleanVector;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.memory.Reservation;
 
 /** The accumulator implementations and their factory. */
 public final class Accumulators {
@@ -26,14 +28,16 @@ public final class Accumulators {
      * Creates the accumulator for an aggregate call.
      *
      * @param inputTypes the types of all input columns
+     * @param memory the reservation for retained values, which the caller releases
      */
-    public static Accumulator of(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+    public static Accumulator of(
+            AggregateCall call, List<SqlType> inputTypes, Reservation memory, ExecutionContext context) {
         List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
             case SUM, AVG -> SumAccumulator.of(call, types.get(0));
-            case MIN -> minMax(types.get(0), -1);
-            case MAX -> minMax(types.get(0), 1);
+            case MIN -> minMax(types.get(0), -1, memory);
+            case MAX -> minMax(types.get(0), 1, memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
                 call.type().kind() == TypeKind.DECIMAL
                         ? new ExactVarianceAccumulator(call.function())
@@ -49,8 +53,11 @@ public final class Accumulators {
                     REGR_SXX,
                     REGR_SYY,
                     REGR_SXY -> new StatisticsAccumulator(call.function());
-            case EVERY, ANY -> new BooleanAccumulator(call.function() == AggregateFunction.EVERY);
-            case BIT_AND, BIT_OR, BIT_XOR -> new BitAccumulator(call.function());
+            case EVERY -> minMax(SqlType.BOOLEAN, -1, memory);
+            case ANY -> minMax(SqlType.BOOLEAN, 1, memory);
+            case BIT_AND -> new LongReduction((a, b) -> a & b);
+            case BIT_OR -> new LongReduction((a, b) -> a | b);
+            case BIT_XOR -> new LongReduction((a, b) -> a ^ b);
             case STRING_AGG, ARRAY_AGG, JSON_AGG, JSON_AGG_STRICT, JSON_OBJECT_AGG, JSON_OBJECT_AGG_STRICT ->
                 new CollectingAccumulator(call, inputTypes, context);
             case PERCENTILE_CONT,
@@ -61,15 +68,18 @@ public final class Accumulators {
                     HYPOTHETICAL_PERCENT_RANK,
                     HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
 
-            case ANY_VALUE -> new FirstValueAccumulator();
+            case ANY_VALUE -> new ObjectReduction(types.get(0), (first, later) -> first, memory);
             case GROUPING -> throw TarnException.internal(call.function() + " has no state");
         };
     }
 
-    private static Accumulator minMax(SqlType argument, int sign) {
-        return argument.representation() == Representation.LONG
-                ? new LongMinMaxAccumulator(sign)
-                : new MinMaxAccumulator(argument, sign);
+    /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
+    private static Accumulator minMax(SqlType argument, int sign, Reservation memory) {
+        if (argument.representation() == Representation.LONG) {
+            return new LongReduction(sign > 0 ? Math::max : Math::min);
+        }
+        ComparisonType type = ComparisonType.of(argument, argument);
+        return new ObjectReduction(argument, (a, b) -> sign * Integer.signum(type.compare(b, a)) >= 0 ? b : a, memory);
     }
 
     /** COUNT: the number of rows in which no argument is NULL. */
@@ -87,9 +97,21 @@ public final class Accumulators {
         }
 
         @Override
-        public boolean remove(ColumnVector[] arguments, int position, int group) {
-            counts[group] -= weight(arguments, position);
-            return true;
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                counts[groups[position]] += weight(arguments, position);
+            }
+        }
+
+        @Override
+        public void clear(int group) {
+            counts[group] = 0;
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            counts[target] += counts[source];
         }
 
         private static int weight(ColumnVector[] arguments, int position) {
@@ -107,16 +129,17 @@ public final class Accumulators {
         }
     }
 
-    /** MIN and MAX for boxed values. */
-    private static final class MinMaxAccumulator extends Accumulator {
-        private final ComparisonType commonType;
-        private final int sign;
+    /** An aggregate that combines non-NULL values with an associative operator. */
+    private static final class ObjectReduction extends Accumulator {
+        private final SqlType type;
+        private final BinaryOperator<Object> operator;
+        private final Reservation memory;
         private @Nullable Object[] values = new @Nullable Object[0];
 
-        /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
-        MinMaxAccumulator(SqlType type, int sign) {
-            this.commonType = ComparisonType.of(type, type);
-            this.sign = sign;
+        ObjectReduction(SqlType type, BinaryOperator<Object> operator, Reservation memory) {
+            this.type = type;
+            this.operator = operator;
+            this.memory = memory;
         }
 
         @Override
@@ -126,11 +149,35 @@ public final class Accumulators {
 
         @Override
         public void add(ColumnVector[] arguments, int position, int group) {
-            Object value = arguments[0].get(position);
-            Object best = values[group];
-            if (value != null && (best == null || sign * Integer.signum(commonType.compare(value, best)) >= 0)) {
+            combine(group, arguments[0].get(position));
+        }
+
+        private void combine(int group, @Nullable Object value) {
+            Object current = values[group];
+            if (value != null) {
+                set(group, current == null ? value : operator.apply(current, value));
+            }
+        }
+
+        private void set(int group, @Nullable Object value) {
+            if (value != values[group]) {
+                memory.add(bytes(value) - bytes(values[group]));
                 values[group] = value;
             }
+        }
+
+        private long bytes(@Nullable Object value) {
+            return value == null ? 0 : type.heapBytes(value);
+        }
+
+        @Override
+        public void clear(int group) {
+            set(group, null);
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            combine(target, values[source]);
         }
 
         @Override
@@ -139,15 +186,14 @@ public final class Accumulators {
         }
     }
 
-    /** MIN and MAX for values represented as longs, without boxing. */
-    private static final class LongMinMaxAccumulator extends Accumulator {
-        private final int sign;
+    /** The equivalent of {@link ObjectReduction} for values represented as longs, without boxing. */
+    private static final class LongReduction extends Accumulator {
+        private final LongBinaryOperator operator;
         private long[] values = new long[0];
         private boolean[] present = new boolean[0];
 
-        /** Creates an accumulator for MAX if {@code sign} is 1, or for MIN if it is -1. */
-        LongMinMaxAccumulator(int sign) {
-            this.sign = sign;
+        LongReduction(LongBinaryOperator operator) {
+            this.operator = operator;
         }
 
         @Override
@@ -158,13 +204,25 @@ public final class Accumulators {
 
         @Override
         public void add(ColumnVector[] arguments, int position, int group) {
-            if (arguments[0].isNull(position)) {
-                return;
+            if (!arguments[0].isNull(position)) {
+                combine(group, ((LongVector) arguments[0]).values()[position]);
             }
-            long value = ((LongVector) arguments[0]).values()[position];
-            if (!present[group] || (sign > 0 ? value > values[group] : value < values[group])) {
-                values[group] = value;
-                present[group] = true;
+        }
+
+        private void combine(int group, long value) {
+            values[group] = present[group] ? operator.applyAsLong(values[group], value) : value;
+            present[group] = true;
+        }
+
+        @Override
+        public void clear(int group) {
+            present[group] = false;
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            if (present[source]) {
+                combine(target, values[source]);
             }
         }
 
@@ -174,106 +232,19 @@ public final class Accumulators {
         }
     }
 
-    /** EVERY and ANY. */
-    private static final class BooleanAccumulator extends Accumulator {
-        private final boolean every;
-        private boolean[] present = new boolean[0];
-        /** Whether the group contains a value that determines the result: FALSE for EVERY, TRUE for ANY. */
-        private boolean[] decided = new boolean[0];
-
-        BooleanAccumulator(boolean every) {
-            this.every = every;
-        }
-
-        @Override
-        void grow(int groups) {
-            present = Arrays.copyOf(present, groups);
-            decided = Arrays.copyOf(decided, groups);
-        }
-
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (!arguments[0].isNull(position)) {
-                present[group] = true;
-                decided[group] |= ((BooleanVector) arguments[0]).values()[position] != every;
-            }
-        }
-
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            destination.set(position, present[group] ? decided[group] != every : null);
-        }
-    }
-
-    /** BIT_AND, BIT_OR, BIT_XOR. */
-    private static final class BitAccumulator extends Accumulator {
-        private final AggregateFunction function;
-        private long[] bits = new long[0];
-        private boolean[] present = new boolean[0];
-
-        BitAccumulator(AggregateFunction function) {
-            this.function = function;
-        }
-
-        @Override
-        void grow(int groups) {
-            bits = Arrays.copyOf(bits, groups);
-            present = Arrays.copyOf(present, groups);
-        }
-
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (arguments[0].isNull(position)) {
-                return;
-            }
-            long value = ((LongVector) arguments[0]).values()[position];
-            if (!present[group]) {
-                bits[group] = value;
-                present[group] = true;
-                return;
-            }
-            switch (function) {
-                case BIT_AND -> bits[group] &= value;
-                case BIT_OR -> bits[group] |= value;
-                default -> bits[group] ^= value;
-            }
-        }
-
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            destination.set(position, present[group] ? bits[group] : null);
-        }
-    }
-
-    /** ANY_VALUE, which keeps the first non-NULL value. */
-    private static final class FirstValueAccumulator extends Accumulator {
-        private @Nullable Object[] values = new @Nullable Object[0];
-
-        @Override
-        void grow(int groups) {
-            values = Arrays.copyOf(values, groups);
-        }
-
-        @Override
-        public void add(ColumnVector[] arguments, int position, int group) {
-            if (values[group] == null) {
-                values[group] = arguments[0].get(position);
-            }
-        }
-
-        @Override
-        public void writeResult(int group, ColumnVector destination, int position) {
-            destination.set(position, values[group]);
-        }
-    }
-
     /** The variance and standard deviation of exact numbers, computed from exact sums. */
     private static final class ExactVarianceAccumulator extends Accumulator {
         private final boolean sample;
         private final boolean root;
         private final List<Sums> groups = new ArrayList<>();
 
-        private record Sums(long count, BigDecimal values, BigDecimal squares) {}
+        private record Sums(long count, BigDecimal values, BigDecimal squares) {
+            static final Sums NONE = new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO);
+
+            Sums plus(Sums other) {
+                return new Sums(count + other.count, values.add(other.values), squares.add(other.squares));
+            }
+        }
 
         ExactVarianceAccumulator(AggregateFunction function) {
             this.sample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
@@ -282,7 +253,7 @@ public final class Accumulators {
 
         @Override
         void grow(int count) {
-            groups.addAll(Collections.nCopies(count - groups.size(), new Sums(0, BigDecimal.ZERO, BigDecimal.ZERO)));
+            groups.addAll(Collections.nCopies(count - groups.size(), Sums.NONE));
         }
 
         @Override
@@ -290,9 +261,18 @@ public final class Accumulators {
             Object value = arguments[0].get(position);
             if (value != null) {
                 BigDecimal x = value instanceof Long integer ? BigDecimal.valueOf(integer) : (BigDecimal) value;
-                Sums sums = groups.get(group);
-                groups.set(group, new Sums(sums.count + 1, sums.values.add(x), sums.squares.add(x.pow(2))));
+                groups.set(group, groups.get(group).plus(new Sums(1, x, x.pow(2))));
             }
+        }
+
+        @Override
+        public void clear(int group) {
+            groups.set(group, Sums.NONE);
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            groups.set(target, groups.get(target).plus(groups.get(source)));
         }
 
         @Override

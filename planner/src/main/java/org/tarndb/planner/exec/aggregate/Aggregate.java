@@ -1,17 +1,16 @@
 package org.tarndb.planner.exec.aggregate;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -68,19 +67,15 @@ public record Aggregate(
 
     /** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
     private static final class AggregateOperator implements Operator {
-        private final Aggregate plan;
-        private final List<SqlType> types;
         private final ExecutionContext context;
         private final Operator input;
-        private final List<GroupTable> tables = new ArrayList<>();
+        private final Deque<GroupTable> tables = new ArrayDeque<>();
+        private final BatchBuilder output;
         private boolean inputConsumed;
-        private int currentSet;
-        private int nextGroup;
 
         AggregateOperator(Aggregate plan, ExecutionContext context) {
-            this.plan = plan;
-            this.types = plan.outputTypes();
             this.context = context;
+            this.output = new BatchBuilder(plan.outputTypes());
             for (List<Integer> set : plan.groupingSets()) {
                 context.cancellation().throwIfCancelled();
                 tables.add(new GroupTable(plan, set, context));
@@ -94,67 +89,23 @@ public record Aggregate(
                 inputConsumed = true;
                 readInput();
             }
-            while (currentSet < tables.size()) {
-                context.cancellation().throwIfCancelled();
-                GroupTable table = tables.get(currentSet);
-                int count = Math.min(Batch.CAPACITY, table.groups() - nextGroup);
-                if (count > 0) {
-                    Batch batch = batch(table, count);
-                    nextGroup += count;
-                    return batch;
+            context.cancellation().throwIfCancelled();
+            while (!output.isFull() && !tables.isEmpty()) {
+                if (!tables.element().emit(output)) {
+                    tables.remove().close();
                 }
-                currentSet++;
-                nextGroup = 0;
             }
-            return null;
+            return output.buildOrNull();
         }
 
         private void readInput() {
-            Batch batch;
-            while ((batch = input.next()) != null) {
+            for (Batch batch; (batch = input.next()) != null; ) {
                 for (GroupTable table : tables) {
                     context.cancellation().throwIfCancelled();
                     table.add(batch);
                 }
             }
-        }
-
-        private Batch batch(GroupTable table, int count) {
-            List<Integer> set = plan.groupingSets().get(currentSet);
-            int groupColumns = plan.groupColumns().size();
-            ColumnVector[] columns =
-                    new ColumnVector[groupColumns + plan.calls().size()];
-            for (int i = 0; i < columns.length; i++) {
-                columns[i] = ColumnVector.of(types.get(i).representation(), count);
-                if (i >= groupColumns) {
-                    writeCall(table, i - groupColumns, count, columns[i]);
-                } else if (set.contains(i)) {
-                    table.writeKeyColumn(set.indexOf(i), nextGroup, count, columns[i]);
-                } else {
-                    columns[i].setAllNull();
-                }
-            }
-            return Batch.of(columns, count);
-        }
-
-        private void writeCall(GroupTable table, int index, int count, ColumnVector destination) {
-            AggregateCall call = plan.calls().get(index);
-            if (call.function() == AggregateFunction.GROUPING) {
-                Arrays.fill(((LongVector) destination).values(), grouping(call));
-            } else {
-                table.writeResults(index, nextGroup, count, destination);
-            }
-        }
-
-        /** Computes GROUPING: a bit is set if its column is not in the current set. The last argument is the lowest bit. */
-        private long grouping(AggregateCall call) {
-            List<Integer> set = plan.groupingSets().get(currentSet);
-            long bits = 0;
-            for (int column : call.arguments()) {
-                int position = plan.groupColumns().indexOf(column);
-                bits = bits << 1 | (set.contains(position) ? 0 : 1);
-            }
-            return bits;
+            input.close();
         }
 
         @Override

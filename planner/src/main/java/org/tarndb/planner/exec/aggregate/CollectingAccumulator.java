@@ -1,15 +1,17 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.ArrayBuilder;
 import org.tarndb.planner.function.JsonWriter;
+import org.tarndb.planner.function.ResultSize;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -21,64 +23,71 @@ final class CollectingAccumulator extends BufferingAccumulator {
     }
 
     @Override
+    boolean ignores(ColumnVector[] row, int position) {
+        return call.function() == AggregateFunction.STRING_AGG && row[0].isNull(position);
+    }
+
+    @Override
     @Nullable
     Object result(List<@Nullable Object[]> rows) {
         if (rows.isEmpty()) {
             return null;
         }
         return switch (call.function()) {
-            case STRING_AGG -> join(withoutNulls(rows, 0));
-            case JSON_AGG -> jsonArray(rows);
-            case JSON_AGG_STRICT -> jsonArray(withoutNulls(rows, 0));
-            case JSON_OBJECT_AGG -> jsonObject(rows);
-            case JSON_OBJECT_AGG_STRICT -> strictJsonObject(rows);
+            case STRING_AGG -> join(rows);
+            case JSON_AGG -> jsonArray(rows, false);
+            case JSON_AGG_STRICT -> jsonArray(rows, true);
+            case JSON_OBJECT_AGG -> jsonObject(rows, false);
+            case JSON_OBJECT_AGG_STRICT -> jsonObject(rows, true);
             default -> array(rows);
         };
     }
 
-    private static List<@Nullable Object> array(List<@Nullable Object[]> rows) {
-        List<@Nullable Object> elements = new ArrayList<>(rows.size());
-        rows.forEach(row -> elements.add(row[0]));
-        return elements;
+    private List<@Nullable Object> array(List<@Nullable Object[]> rows) {
+        ArrayBuilder array = new ArrayBuilder(types.get(0));
+        rows.forEach(row -> array.add(row[0]));
+        return array.elements();
     }
-
     /** Concatenates the values. Each value but the first is preceded by the delimiter from its own row. */
-    private @Nullable Object join(List<@Nullable Object[]> rows) {
-        if (rows.isEmpty()) {
-            return null;
-        }
+    private Object join(List<@Nullable Object[]> rows) {
         Stream<?> parts =
                 rows.stream().flatMap(row -> Stream.of(row[1], row[0])).skip(1).filter(Objects::nonNull);
         if (call.type().kind() != TypeKind.BYTEA) {
-            return parts.map(String.class::cast).collect(Collectors.joining());
+            StringBuilder text = new StringBuilder();
+            parts.forEachOrdered(part -> ResultSize.append(text, (String) part));
+            return text.toString();
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        parts.map(byte[].class::cast).forEachOrdered(bytes::writeBytes);
+        parts.map(byte[].class::cast).forEachOrdered(part -> {
+            ResultSize.check((long) bytes.size() + part.length);
+            bytes.writeBytes(part);
+        });
         return bytes.toByteArray();
     }
 
-    private Object jsonArray(List<@Nullable Object[]> rows) {
+    private Object jsonArray(List<@Nullable Object[]> rows, boolean strict) {
         JsonWriter out = new JsonWriter(new Arguments(types, call.type(), context)).add("[");
-        for (int i = 0; i < rows.size(); i++) {
-            Object value = rows.get(i)[0];
-            // PostgreSQL starts a new line for each row or array.
-            out.add(i == 0 ? "" : value instanceof List ? ", \n " : ", ").value(value, types.get(0));
+        boolean first = true;
+        for (@Nullable Object[] row : rows) {
+            if (!strict || row[0] != null) {
+                // PostgreSQL starts a new line for each row or array.
+                out.add(first ? "" : row[0] instanceof List ? ", \n " : ", ").value(row[0], types.get(0));
+                first = false;
+            }
         }
         return out.add("]").result();
     }
-
-    private Object jsonObject(List<@Nullable Object[]> rows) {
+    /** Builds an object. As in PostgreSQL, a strict jsonb result omits JSON nulls as well as NULL values. */
+    private Object jsonObject(List<@Nullable Object[]> rows, boolean strict) {
         JsonWriter out = new JsonWriter(new Arguments(types, call.type(), context)).add("{ ");
-        for (int i = 0; i < rows.size(); i++) {
-            out.add(i == 0 ? "" : ", ").key(rows.get(i)[0], types.get(0)).value(rows.get(i)[1], types.get(1));
+        String separator = "";
+        for (@Nullable Object[] row : rows) {
+            boolean isNull = row[1] == null || (call.type().kind() == TypeKind.JSONB && Json.NULL.equals(row[1]));
+            if (!strict || !isNull) {
+                out.add(separator).key(row[0], types.get(0)).value(row[1], types.get(1));
+                separator = ", ";
+            }
         }
         return out.add(" }").result();
-    }
-
-    /** Omits NULL values. As in PostgreSQL, a jsonb result also omits JSON nulls. */
-    private Object strictJsonObject(List<@Nullable Object[]> rows) {
-        List<@Nullable Object[]> kept = withoutNulls(rows, 1);
-        kept.removeIf(row -> call.type().kind() == TypeKind.JSONB && Json.NULL.equals(row[1]));
-        return jsonObject(kept);
     }
 }

@@ -3,201 +3,212 @@ package org.tarndb.planner.exec.aggregate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
-import org.tarndb.planner.exec.MemoryBudget;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.exec.sort.Deduplicator;
+import org.tarndb.planner.exec.sort.HashPartitions;
 import org.tarndb.planner.function.AggregateFunction;
-import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
 
-/** The hash table for one grouping set, with the aggregate state of each group. */
+/** The hash table for one grouping set, with the aggregate state of each group. When memory is exhausted, the rows of new groups go to partitions, which are aggregated after the table has been emitted. */
 final class GroupTable implements AutoCloseable {
-    private static final String NAME = "Aggregate";
-    private static final long STATE_BYTES = 32;
+    private static final long STATE_BYTES = 64;
 
     private final Aggregate plan;
+    private final List<Integer> set;
     private final List<SqlType> inputTypes;
-    private final MemoryBudget memory;
+    private final ExecutionContext context;
+    private final Reservation memory;
     /** The input columns in the grouping set. */
     private final int[] columns;
-    /** Null for the empty grouping set, which has exactly one group. */
-    private final @Nullable KeyTable keys;
-    /** The key values of each group, copied from its first row. */
-    private final RowBuffer keyRows;
 
-    private final @Nullable Accumulator[] accumulators;
-    private final @Nullable KeyTable[] distinct;
-    private int groups;
-    private long reservedBytes;
-
+    private final KeyTable keys;
+    private final List<CallState> states = new ArrayList<>();
+    private @Nullable HashPartitions overflow;
+    private boolean emitting;
+    private int nextGroup;
     /** Creates the table for a grouping set, specified as indexes into the plan's grouping columns. */
     GroupTable(Aggregate plan, List<Integer> set, ExecutionContext context) {
         this.plan = plan;
+        this.set = set;
         this.inputTypes = plan.input().outputTypes();
-        this.memory = context.memory();
-        this.columns = set.stream()
-                .mapToInt(position -> plan.groupColumns().get(position))
-                .toArray();
-        List<SqlType> keyTypes =
-                Arrays.stream(columns).mapToObj(inputTypes::get).toList();
-        this.keys = columns.length == 0 ? null : KeyTable.of(KeyTable.comparisonTypes(keyTypes), memory, NAME);
-        this.keyRows = new RowBuffer(keyTypes, memory, NAME);
-        this.accumulators = new @Nullable Accumulator[plan.calls().size()];
-        this.distinct = new @Nullable KeyTable[plan.calls().size()];
-        for (int i = 0; i < accumulators.length; i++) {
-            AggregateCall call = plan.calls().get(i);
+        this.context = context;
+        this.memory = context.memory().newReservation();
+        this.columns = set.stream().mapToInt(plan.groupColumns()::get).toArray();
+        this.keys =
+                new KeyTable(Arrays.stream(columns).mapToObj(inputTypes::get).toList(), memory);
+        createStates();
+    }
+
+    private void createStates() {
+        for (AggregateCall call : plan.calls()) {
             if (call.function() != AggregateFunction.GROUPING) {
-                accumulators[i] = Accumulators.of(call, inputTypes, context);
-                distinct[i] = call.distinct() ? KeyTable.of(distinctKeyTypes(call), memory, NAME) : null;
+                states.add(new CallState(call));
             }
         }
-        if (keys == null) {
-            addGroups(1);
-        }
     }
 
-    private List<ComparisonType> distinctKeyTypes(AggregateCall call) {
-        List<SqlType> types = new ArrayList<>(List.of(SqlType.BIGINT));
-        for (int column : call.distinctColumns()) {
-            types.add(inputTypes.get(column));
-        }
-        return KeyTable.comparisonTypes(types);
-    }
-
-    int groups() {
-        return groups;
+    private int groups() {
+        return columns.length == 0 ? 1 : keys.size();
     }
 
     void add(Batch batch) {
-        int[] groupOf = assignGroups(batch);
-        for (int i = 0; i < accumulators.length; i++) {
-            Accumulator accumulator = accumulators[i];
-            if (accumulator != null) {
-                AggregateCall call = plan.calls().get(i);
-                Batch rows = applyFilter(batch, call);
-                KeyTable seen = distinct[i];
-                rows = seen == null ? rows : distinct(rows, call, seen, groupOf);
-                accumulator.addAll(rows, select(rows, call.stateColumns()), groupOf);
-            }
-        }
-    }
-
-    /** Finds or creates the group of each selected row. Returns the group numbers by vector position. */
-    private int[] assignGroups(Batch batch) {
         int[] groupOf = new int[batch.positions()];
-        if (keys == null) {
-            return groupOf;
+        Batch rows = columns.length == 0 ? batch : assignGroups(batch, groupOf);
+        for (CallState state : states) {
+            state.add(rows, groupOf);
         }
-        Batch keyColumns = batch.withColumns(select(batch, columns));
+    }
+    /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
+    private Batch assignGroups(Batch batch, int[] groupOf) {
+        ColumnVector[] key = batch.project(columns).columns();
+        int before = keys.size();
         for (int row = 0; row < batch.size(); row++) {
+            if (overflow == null && memory.isExhausted()) {
+                overflow = new HashPartitions(inputTypes, context);
+            }
             int position = batch.position(row);
-            int group = keys.add(keyColumns.columns(), position);
-            if (group == keyRows.size()) {
-                keyRows.append(keyColumns, position);
-            }
-            groupOf[position] = group;
+            groupOf[position] = overflow == null || emitting ? keys.add(key, position) : keys.find(key, position);
         }
-        addGroups(keys.size());
-        return groupOf;
-    }
-
-    private void addGroups(int count) {
-        long bytes = (count - groups) * STATE_BYTES * accumulators.length;
-        memory.reserve(bytes, NAME);
-        reservedBytes += bytes;
-        groups = count;
-        for (Accumulator accumulator : accumulators) {
-            if (accumulator != null) {
-                accumulator.ensureCapacity(count);
-            }
-        }
-    }
-
-    private static ColumnVector[] select(Batch batch, int[] columns) {
-        ColumnVector[] selected = new ColumnVector[columns.length];
-        for (int i = 0; i < columns.length; i++) {
-            selected[i] = batch.column(columns[i]);
-        }
-        return selected;
-    }
-
-    private static Batch applyFilter(Batch batch, AggregateCall call) {
-        if (call.filter() == AggregateCall.NO_FILTER) {
+        memory.add((keys.size() - before) * STATE_BYTES * states.size());
+        if (overflow == null || emitting) {
             return batch;
         }
-        BooleanVector filter = (BooleanVector) batch.column(call.filter());
-        int[] selection = new int[batch.size()];
-        int count = 0;
-        for (int row = 0; row < batch.size(); row++) {
-            int position = batch.position(row);
-            if (!filter.isNull(position) && filter.values()[position]) {
-                selection[count++] = position;
+        overflow.addAll(
+                batch.filter(position -> groupOf[position] == KeyTable.ABSENT), position -> keys.hash(key, position));
+        return batch.filter(position -> groupOf[position] != KeyTable.ABSENT);
+    }
+    /** Adds the next group to the output, or returns false if there is none. No rows can be added afterward. */
+    boolean emit(BatchBuilder output) {
+        emitting = true;
+        if (nextGroup == groups() && !loadPartition()) {
+            return false;
+        }
+        if (nextGroup == 0) {
+            states.forEach(CallState::finish);
+        }
+        int column = 0;
+        for (; column < plan.groupColumns().size(); column++) {
+            int key = set.indexOf(column);
+            if (key < 0) {
+                output.set(column, null);
+            } else {
+                output.columns()[column].copy(output.size(), keys.keys()[key], nextGroup);
             }
         }
-        return batch.select(selection, count);
-    }
-
-    /** Selects the rows whose arguments have not occurred in their group before. */
-    private static Batch distinct(Batch rows, AggregateCall call, KeyTable seen, int[] groupOf) {
-        int[] arguments = call.distinctColumns();
-        ColumnVector[] key = new ColumnVector[arguments.length + 1];
-        LongVector group = new LongVector(rows.positions());
-        key[0] = group;
-        for (int i = 0; i < arguments.length; i++) {
-            key[i + 1] = rows.column(arguments[i]);
-        }
-        int[] selection = new int[rows.size()];
-        int count = 0;
-        for (int row = 0; row < rows.size(); row++) {
-            int position = rows.position(row);
-            group.values()[position] = groupOf[position];
-            int previousSize = seen.size();
-            if (seen.add(key, position) == previousSize) {
-                selection[count++] = position;
+        int state = 0;
+        for (AggregateCall call : plan.calls()) {
+            if (call.function() == AggregateFunction.GROUPING) {
+                output.set(column++, grouping(call));
+            } else {
+                states.get(state++).accumulator.writeResult(nextGroup, output.columns()[column++], output.size());
             }
         }
-        return rows.select(selection, count);
+        output.endRow();
+        nextGroup++;
+        return true;
     }
 
-    /** Copies one key column for a range of groups. */
-    void writeKeyColumn(int columnOfSet, int from, int count, ColumnVector destination) {
-        for (int i = 0; i < count; i++) {
-            destination.copy(i, keyRows.vector(from + i, columnOfSet), RowBuffer.position(from + i));
+    private boolean loadPartition() {
+        HashPartitions partitions = overflow;
+        if (partitions == null || !partitions.hasNext()) {
+            return false;
         }
+        clear();
+        createStates();
+        long bound = partitions.nextBound();
+        for (Batch batch; (batch = partitions.next(bound)) != null; ) {
+            add(batch);
+        }
+        return true;
+    }
+    /** Computes GROUPING: a bit is set if its column is not in the set. The last argument is the lowest bit. */
+    private long grouping(AggregateCall call) {
+        long bits = 0;
+        for (int column : call.arguments()) {
+            bits = (bits << 1) | (set.contains(plan.groupColumns().indexOf(column)) ? 0 : 1);
+        }
+        return bits;
+    }
+    /** Appends the group numbers as a column. */
+    static Batch withGroups(Batch rows, int[] groupOf) {
+        LongVector groups = new LongVector(rows.positions());
+        Arrays.setAll(groups.values(), position -> groupOf[position]);
+        return rows.withColumn(groups);
     }
 
-    /** Writes the results of an aggregate call for a range of groups. The call must have an accumulator. */
-    void writeResults(int call, int from, int count, ColumnVector destination) {
-        Accumulator accumulator = Objects.requireNonNull(accumulators[call]);
-        for (int i = 0; i < count; i++) {
-            accumulator.writeResult(from + i, destination, i);
-        }
+    private void clear() {
+        states.forEach(CallState::release);
+        states.clear();
+        keys.clear();
+        memory.release();
+        nextGroup = 0;
     }
 
     @Override
     public void close() {
-        if (keys != null) {
-            keys.close();
+        clear();
+        if (overflow != null) {
+            overflow.close();
         }
-        for (KeyTable table : distinct) {
-            if (table != null) {
-                table.close();
+    }
+    /** An accumulator with the FILTER and DISTINCT clauses of its call. */
+    private final class CallState {
+        private final int filter;
+        private final int[] arguments;
+        private final Accumulator accumulator;
+        private final @Nullable Deduplicator distinct;
+
+        CallState(AggregateCall call) {
+            this.filter = call.filter();
+            this.arguments = call.stateColumns();
+            this.accumulator = Accumulators.of(call, inputTypes, memory, context);
+            this.distinct = call.distinct() ? newDeduplicator(call.arguments().size()) : null;
+        }
+
+        private Deduplicator newDeduplicator(int distinctColumns) {
+            return new Deduplicator(
+                    BatchBuilder.withNumber(
+                            Arrays.stream(arguments).mapToObj(inputTypes::get).toList()),
+                    IntStream.concat(IntStream.range(0, distinctColumns), IntStream.of(arguments.length))
+                            .toArray(),
+                    context);
+        }
+
+        void add(Batch batch, int[] groupOf) {
+            Batch rows = batch.project(arguments);
+            if (filter != AggregateCall.NO_FILTER) {
+                rows = rows.filter(
+                        position -> Boolean.TRUE.equals(batch.column(filter).get(position)));
+            }
+            accumulator.ensureCapacity(groups());
+            accumulator.addAll(
+                    distinct == null ? rows : distinct.filter(withGroups(rows, groupOf)), rows.columns(), groupOf);
+        }
+
+        void finish() {
+            accumulator.ensureCapacity(groups());
+            for (Batch batch; distinct != null && (batch = distinct.nextDeferred()) != null; ) {
+                long[] groupOf = ((LongVector) batch.column(arguments.length)).values();
+                accumulator.addAll(
+                        batch,
+                        batch.withoutColumn(arguments.length).columns(),
+                        Arrays.stream(groupOf).mapToInt(Math::toIntExact).toArray());
             }
         }
-        for (Accumulator accumulator : accumulators) {
-            if (accumulator != null) {
-                accumulator.release();
+
+        void release() {
+            accumulator.release();
+            if (distinct != null) {
+                distinct.close();
             }
         }
-        keyRows.close();
-        memory.release(reservedBytes);
-        reservedBytes = 0;
     }
 }

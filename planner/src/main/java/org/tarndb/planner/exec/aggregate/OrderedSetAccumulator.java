@@ -1,13 +1,14 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Interval;
@@ -24,11 +25,20 @@ final class OrderedSetAccumulator extends BufferingAccumulator {
     Object result(List<@Nullable Object[]> rows) {
         return switch (call.function()) {
             case HYPOTHETICAL_RANK -> preceding(rows, false).size() + 1L;
-            case HYPOTHETICAL_DENSE_RANK -> peerGroups(preceding(rows, false)).size() + 1L;
+            case HYPOTHETICAL_DENSE_RANK -> countPeerGroups(preceding(rows, false)) + 1L;
             case HYPOTHETICAL_PERCENT_RANK -> (double) preceding(rows, false).size() / Math.max(1, rows.size());
             case HYPOTHETICAL_CUME_DIST -> (preceding(rows, true).size() + 1.0) / (rows.size() + 1);
-            case MODE -> mode(withoutNulls(rows, 0));
-            default -> percentiles(withoutNulls(rows, 1));
+            case MODE -> mode(rows);
+            default -> percentiles(rows);
+        };
+    }
+
+    @Override
+    boolean ignores(ColumnVector[] row, int position) {
+        return switch (call.function()) {
+            case MODE -> row[0].isNull(position);
+            case PERCENTILE_CONT, PERCENTILE_DISC -> row[1].isNull(position);
+            default -> false;
         };
     }
 
@@ -52,24 +62,46 @@ final class OrderedSetAccumulator extends BufferingAccumulator {
         return 0;
     }
 
-    private List<List<@Nullable Object[]>> peerGroups(List<@Nullable Object[]> rows) {
-        List<List<@Nullable Object[]>> groups = new ArrayList<>();
-        int start = 0;
-        for (int end = 1; end <= rows.size(); end++) {
-            if (end == rows.size() || compareRows(rows.get(start), rows.get(end)) != 0) {
-                groups.add(rows.subList(start, end));
-                start = end;
-            }
+    private static int compare(SortKey key, SqlType type, @Nullable Object a, @Nullable Object b) {
+        if (a == null || b == null) {
+            return Boolean.compare(a == null, b == null) * (key.nullsFirst() ? -1 : 1);
         }
-        return groups;
+        return key.descending() ? type.compare(b, a) : type.compare(a, b);
+    }
+
+    private boolean startsPeerGroup(List<@Nullable Object[]> rows, int index) {
+        int column = call.arguments().size();
+        for (SortKey key : call.order()) {
+            if (index == 0
+                    || compare(key, types.get(column), rows.get(index - 1)[column], rows.get(index)[column]) != 0) {
+                return true;
+            }
+            column++;
+        }
+        return false;
+    }
+
+    private long countPeerGroups(List<@Nullable Object[]> rows) {
+        return IntStream.range(0, rows.size())
+                .filter(index -> startsPeerGroup(rows, index))
+                .count();
     }
 
     /** Returns the most frequent value. Ties go to the value that sorts first. */
     private @Nullable Object mode(List<@Nullable Object[]> rows) {
-        return rows.isEmpty()
-                ? null
-                : Collections.max(peerGroups(rows), Comparator.comparingInt(List::size))
-                        .get(0)[0];
+        int best = 0;
+        int bestCount = 0;
+        int start = 0;
+        for (int end = 1; end <= rows.size(); end++) {
+            if (end == rows.size() || startsPeerGroup(rows, end)) {
+                if (end - start > bestCount) {
+                    best = start;
+                    bestCount = end - start;
+                }
+                start = end;
+            }
+        }
+        return rows.isEmpty() ? null : rows.get(best)[0];
     }
 
     private @Nullable Object percentiles(List<@Nullable Object[]> rows) {

@@ -37,6 +37,16 @@ final class StatisticsAccumulator extends Accumulator {
     }
 
     @Override
+    public void clear(int group) {
+        groups.set(group, new Moments());
+    }
+
+    @Override
+    public void merge(int target, int source) {
+        groups.get(target).merge(groups.get(source));
+    }
+
+    @Override
     public void writeResult(int group, ColumnVector destination, int position) {
         Moments moments = groups.get(group);
         destination.set(position, moments.isDefined(function) ? moments.compute(function) : null);
@@ -61,9 +71,32 @@ final class StatisticsAccumulator extends Accumulator {
             xx += deviationX * deviationX / divisor;
             yy += deviationY * deviationY / divisor;
             xy += deviationX * deviationY / divisor;
+            checkOverflow();
+        }
+
+        private void checkOverflow() {
             if (Double.isInfinite(xx) || Double.isInfinite(yy)) {
                 throw ArithmeticErrors.overflow("variance", SqlType.DOUBLE);
             }
+        }
+
+        /** Combines two sets of moments (Chan, Golub and LeVeque, "Updating Formulae and a Pairwise Algorithm for Computing Sample Variances", 1979). */
+        void merge(Moments other) {
+            if (count > 0 && other.count > 0) {
+                double weight = count * other.count / (count + other.count);
+                double distanceX = sumX / count - other.sumX / other.count;
+                double distanceY = sumY / count - other.sumY / other.count;
+                xx += weight * distanceX * distanceX;
+                yy += weight * distanceY * distanceY;
+                xy += weight * distanceX * distanceY;
+            }
+            count += other.count;
+            sumX += other.sumX;
+            sumY += other.sumY;
+            xx += other.xx;
+            yy += other.yy;
+            xy += other.xy;
+            checkOverflow();
         }
 
         boolean isDefined(AggregateFunction function) {

@@ -6,12 +6,13 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.ArithmeticErrors;
 import org.tarndb.planner.function.Decimals;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.DecimalVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
@@ -21,30 +22,22 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The accumulator for SUM and AVG, with one subclass for each representation of the running sum. */
 abstract class SumAccumulator extends Accumulator {
-    private final AggregateCall call;
+    final AggregateCall call;
+    long[] counts = new long[0];
 
-    /** Whether all values have the same scale. Otherwise a removed value could leave its scale in the sum. */
-    private final boolean fixedScale;
-
-    private long[] counts = new long[0];
-
-    private SumAccumulator(AggregateCall call, boolean fixedScale) {
-        this.fixedScale = fixedScale;
+    private SumAccumulator(AggregateCall call) {
         this.call = call;
     }
 
     static Accumulator of(AggregateCall call, SqlType argument) {
         return switch (argument.kind()) {
             case REAL, DOUBLE_PRECISION -> new FloatSum(call);
-            case DECIMAL -> new ObjectSum<>(call, argument, BigDecimal.class, BigDecimal.ZERO, BigDecimal::add);
-            case INTERVAL -> new ObjectSum<>(call, argument, Interval.class, Interval.ZERO, Interval::plus);
-            default -> new IntegerSum(call);
+            case INTERVAL -> new IntervalSum(call);
+            default -> new ExactSum(call);
         };
     }
-
     /** Adds a value that is not NULL. */
     abstract void addValue(ColumnVector values, int position, int group);
-
     /** Returns the sum as a BigDecimal, Double or Interval. */
     abstract Object sum(int group);
 
@@ -62,19 +55,21 @@ abstract class SumAccumulator extends Accumulator {
     }
 
     @Override
-    public final boolean remove(ColumnVector[] arguments, int position, int group) {
-        Object value = arguments[0].get(position);
-        Object inverse = null;
-        if (value instanceof Long integer && integer != Long.MIN_VALUE) {
-            inverse = -integer;
-        } else if (value instanceof BigDecimal decimal && fixedScale) {
-            inverse = decimal.negate();
+    final void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+        for (int row = 0; row < rows.size(); row++) {
+            int position = rows.position(row);
+            add(arguments, position, groups[position]);
         }
-        if (inverse != null) {
-            addValue(ColumnVector.constant(arguments[0].representation(), inverse, 1), 0, group);
-            counts[group]--;
-        }
-        return value == null || inverse != null;
+    }
+
+    @Override
+    public void clear(int group) {
+        counts[group] = 0;
+    }
+
+    @Override
+    public void merge(int target, int source) {
+        counts[target] += counts[source];
     }
 
     @Override
@@ -94,50 +89,80 @@ abstract class SumAccumulator extends Accumulator {
         }
         return sum instanceof Interval interval ? interval.divide((double) count) : (Double) sum / count;
     }
-
-    /** Exact integer sums. Each sum is kept in a long and carried into a BigDecimal when it would overflow. */
-    private static final class IntegerSum extends SumAccumulator {
+    /** Sums of integers or decimals. Each is kept in a long, and carried into a BigDecimal when it would overflow or change its scale. */
+    private static final class ExactSum extends SumAccumulator {
         private long[] sums = new long[0];
+        private byte[] scales = new byte[0];
         private @Nullable BigDecimal[] carried = new @Nullable BigDecimal[0];
 
-        IntegerSum(AggregateCall call) {
-            super(call, true);
+        ExactSum(AggregateCall call) {
+            super(call);
         }
 
         @Override
         void grow(int groups) {
             super.grow(groups);
             sums = Arrays.copyOf(sums, groups);
+            scales = Arrays.copyOf(scales, groups);
             carried = Arrays.copyOf(carried, groups);
         }
 
         @Override
         void addValue(ColumnVector values, int position, int group) {
-            long value = ((LongVector) values).values()[position];
+            if (values instanceof LongVector longs) {
+                addUnscaled(group, longs.values()[position], 0);
+            } else if (values instanceof DecimalVector decimals) {
+                addUnscaled(group, decimals.values()[position], decimals.scale());
+            } else {
+                carry(group, (BigDecimal) values.get(position));
+            }
+        }
+
+        private void addUnscaled(int group, long value, int scale) {
             long sum = sums[group] + value;
-            if (((sums[group] ^ sum) & (value ^ sum)) < 0) {
-                carried[group] = sum(group);
+            if (scale != scales[group] || ((sums[group] ^ sum) & (value ^ sum)) < 0) {
+                carry(group, BigDecimal.valueOf(sums[group], scales[group]));
+                scales[group] = (byte) scale;
                 sum = value;
             }
             sums[group] = sum;
         }
 
+        private void carry(int group, @Nullable BigDecimal value) {
+            BigDecimal current = carried[group];
+            if (value != null) {
+                carried[group] = current == null ? value : current.add(value);
+            }
+        }
+
+        @Override
+        public void clear(int group) {
+            super.clear(group);
+            sums[group] = 0;
+            scales[group] = 0;
+            carried[group] = null;
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            super.merge(target, source);
+            addUnscaled(target, sums[source], scales[source]);
+            carry(target, carried[source]);
+        }
+
         @Override
         BigDecimal sum(int group) {
             BigDecimal carry = carried[group];
-            BigDecimal rest = BigDecimal.valueOf(sums[group]);
+            BigDecimal rest = BigDecimal.valueOf(sums[group], scales[group]);
             return carry == null ? rest : carry.add(rest);
         }
     }
-
     /** Floating-point sums in the precision of the result type. Overflow to infinity is an error. */
     private static final class FloatSum extends SumAccumulator {
-        private final SqlType type;
         private double[] sums = new double[0];
 
         FloatSum(AggregateCall call) {
-            super(call, false);
-            this.type = call.type();
+            super(call);
         }
 
         @Override
@@ -148,12 +173,27 @@ abstract class SumAccumulator extends Accumulator {
 
         @Override
         void addValue(ColumnVector values, int position, int group) {
-            double value = ((DoubleVector) values).values()[position];
-            double sum = type.kind() == TypeKind.REAL ? (float) (sums[group] + value) : sums[group] + value;
+            addDouble(group, ((DoubleVector) values).values()[position]);
+        }
+
+        private void addDouble(int group, double value) {
+            double sum = call.type().kind() == TypeKind.REAL ? (float) (sums[group] + value) : sums[group] + value;
             if (Double.isInfinite(sum) && Double.isFinite(value) && Double.isFinite(sums[group])) {
-                throw ArithmeticErrors.overflow("sum", type);
+                throw ArithmeticErrors.overflow("sum", call.type());
             }
             sums[group] = sum;
+        }
+
+        @Override
+        public void clear(int group) {
+            super.clear(group);
+            sums[group] = 0;
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            super.merge(target, source);
+            addDouble(target, sums[source]);
         }
 
         @Override
@@ -162,33 +202,38 @@ abstract class SumAccumulator extends Accumulator {
         }
     }
 
-    /** Sums of decimals or intervals. */
-    private static final class ObjectSum<T> extends SumAccumulator {
-        private final Class<T> type;
-        private final T zero;
-        private final BinaryOperator<T> addition;
-        private final List<T> sums = new ArrayList<>();
+    private static final class IntervalSum extends SumAccumulator {
+        private final List<Interval> sums = new ArrayList<>();
 
-        ObjectSum(AggregateCall call, SqlType argument, Class<T> type, T zero, BinaryOperator<T> addition) {
-            super(call, argument.precision() != SqlType.UNSPECIFIED);
-            this.type = type;
-            this.zero = zero;
-            this.addition = addition;
+        IntervalSum(AggregateCall call) {
+            super(call);
         }
 
         @Override
         void grow(int groups) {
             super.grow(groups);
-            sums.addAll(Collections.nCopies(groups - sums.size(), zero));
+            sums.addAll(Collections.nCopies(groups - sums.size(), Interval.ZERO));
         }
 
         @Override
         void addValue(ColumnVector values, int position, int group) {
-            sums.set(group, addition.apply(sums.get(group), type.cast(Objects.requireNonNull(values.get(position)))));
+            sums.set(group, sum(group).plus((Interval) Objects.requireNonNull(values.get(position))));
         }
 
         @Override
-        Object sum(int group) {
+        public void clear(int group) {
+            super.clear(group);
+            sums.set(group, Interval.ZERO);
+        }
+
+        @Override
+        public void merge(int target, int source) {
+            super.merge(target, source);
+            sums.set(target, sum(target).plus(sum(source)));
+        }
+
+        @Override
+        Interval sum(int group) {
             return sums.get(group);
         }
     }

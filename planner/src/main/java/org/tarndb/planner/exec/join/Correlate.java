@@ -62,7 +62,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             this.left = plan.left().open(context);
             this.leftColumns = plan.left().outputTypes().size();
             this.width = plan.outputTypes().size();
-            this.output = new BatchBuilder(plan.outputTypes(), Batch.CAPACITY);
+            this.output = new BatchBuilder(plan.outputTypes());
         }
 
         @Override
@@ -114,7 +114,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
                     return;
                 }
                 addLeft();
-                output.copyColumns(leftColumns, rightBatch, rightBatch.position(rightRow++));
+                output.copyColumns(leftColumns, rightBatch.columns(), rightBatch.position(rightRow++));
                 output.endRow();
             }
         }
@@ -138,7 +138,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         private void addLeft() {
             if (leftBatch != null) {
-                output.copyColumns(0, leftBatch, leftBatch.position(leftRow));
+                output.copyColumns(0, leftBatch.columns(), leftBatch.position(leftRow));
             }
         }
 

@@ -18,6 +18,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param keys the pairs of columns that must be equal
  * @param condition an additional condition over the left columns followed by the right columns, or null
+ * @param ordered whether the order must be preserved even if the join spills
  */
 public record HashJoin(
         Plan left,
@@ -25,6 +26,7 @@ public record HashJoin(
         JoinKind kind,
         List<HashJoin.Key> keys,
         @Nullable CompiledExpr condition,
+        boolean ordered,
         double estimatedRows)
         implements Plan {
     /**
@@ -46,7 +48,13 @@ public record HashJoin(
     public static HashJoin of(
             Plan left, Plan right, JoinKind kind, List<Key> keys, @Nullable Expr condition, double estimatedRows) {
         return new HashJoin(
-                left, right, kind, keys, condition == null ? null : ExprCompiler.compile(condition), estimatedRows);
+                left,
+                right,
+                kind,
+                keys,
+                condition == null ? null : ExprCompiler.compile(condition),
+                true,
+                estimatedRows);
     }
 
     @Override
@@ -64,8 +72,13 @@ public record HashJoin(
         return "HashJoin " + kind + " on " + keys + (condition == null ? "" : " and " + condition);
     }
 
+    /** Returns a copy that does or does not keep the left order when it spills. */
+    public HashJoin withOrder(boolean keepOrder) {
+        return new HashJoin(left, right, kind, keys, condition, keepOrder, estimatedRows);
+    }
+
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return JoinOperator.open(this, context);
+        return JoinOperator.open(JoinSpec.of(left, right, kind, keys, condition), ordered, left, right, context);
     }
 }

@@ -26,6 +26,10 @@ public enum JoinKind {
         return this == RIGHT || this == FULL;
     }
 
+    boolean emitsUnmatchedLeft() {
+        return this == LEFT || this == FULL || this == ANTI || this == NULL_AWARE_ANTI;
+    }
+
     List<SqlType> outputTypes(Plan left, Plan right) {
         return outputsRight() ? concatTypes(left, right) : left.outputTypes();
     }

@@ -17,11 +17,12 @@ import org.tarndb.storage.type.SqlType;
  * @param condition a condition over the left columns followed by the right columns, or null for a cross join
  */
 public record NestedLoopJoin(
-        Plan left, Plan right, JoinKind kind, @Nullable CompiledExpr condition, double estimatedRows) implements Plan {
+        Plan left, Plan right, JoinKind kind, @Nullable CompiledExpr condition, boolean ordered, double estimatedRows)
+        implements Plan {
     public static NestedLoopJoin of(
             Plan left, Plan right, JoinKind kind, @Nullable Expr condition, double estimatedRows) {
         return new NestedLoopJoin(
-                left, right, kind, condition == null ? null : ExprCompiler.compile(condition), estimatedRows);
+                left, right, kind, condition == null ? null : ExprCompiler.compile(condition), true, estimatedRows);
     }
 
     @Override
@@ -39,8 +40,13 @@ public record NestedLoopJoin(
         return "NestedLoopJoin " + kind + (condition == null ? "" : " on " + condition);
     }
 
+    /** Returns a copy that does or does not keep the left order when it spills. */
+    public NestedLoopJoin withOrder(boolean keepOrder) {
+        return new NestedLoopJoin(left, right, kind, condition, keepOrder, estimatedRows);
+    }
+
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return JoinOperator.open(this, context);
+        return JoinOperator.open(JoinSpec.of(left, right, kind, List.of(), condition), ordered, left, right, context);
     }
 }

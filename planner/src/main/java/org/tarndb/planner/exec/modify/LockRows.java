@@ -118,7 +118,7 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
             this.waits =
                     targets.stream().map(target -> target.lockWait(context)).toList();
             this.context = context;
-            this.output = new BatchBuilder(plan.outputTypes(), 1);
+            this.output = new BatchBuilder(plan.outputTypes());
             this.input = plan.input.open(context);
         }
 

@@ -44,7 +44,7 @@ public record ModifyScan(TableModify statement, Plan source) implements Plan {
         if (!rows.next()) {
             return null;
         }
-        BatchBuilder batch = new BatchBuilder(outputTypes(), Batch.CAPACITY);
+        BatchBuilder batch = new BatchBuilder(outputTypes());
         do {
             batch.add(rows.toArray());
         } while (!batch.isFull() && rows.next());

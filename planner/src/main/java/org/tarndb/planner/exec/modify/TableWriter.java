@@ -1,13 +1,14 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
-import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
@@ -16,6 +17,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
+import org.tarndb.txn.memory.QueryMemory;
 
 /** One execution of a {@link TableModify}. Not thread-safe. */
 public final class TableWriter {
@@ -31,7 +33,11 @@ public final class TableWriter {
     private final CurrentRow current;
     private long count;
 
-    public TableWriter(TableModify plan, StatementScope scope, EvaluationContext context) {
+    public TableWriter(TableModify plan, StatementScope scope, StatementContext context) {
+        this(plan, scope, context, context::memory);
+    }
+
+    TableWriter(TableModify plan, StatementScope scope, EvaluationContext context, Supplier<QueryMemory> memory) {
         this.plan = plan;
         this.table = plan.target().table();
         this.rows = scope.rows();
@@ -40,7 +46,7 @@ public final class TableWriter {
         this.upsert = onConflict == null
                 ? null
                 : rows.upsert(table, onConflict.arbiters(), onConflict.action().kind() == Action.Kind.UPDATE);
-        this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), MemoryBudget.ofDefault());
+        this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), memory.get());
         this.current = new CurrentRow(table);
         if (plan.isBulkInsert()) {
             rows.beginBulkInsert(table);
@@ -144,7 +150,7 @@ public final class TableWriter {
 
     /** Returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
-        return returned == null ? Result.ofCount(count) : returned.toResult();
+        return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }
 
     /** The input of the plan's expressions. */

@@ -121,9 +121,9 @@ public record FunctionScan(List<ResolvedCall> functions, List<List<CompiledExpr>
             if (!hasNext()) {
                 return null;
             }
-            BatchBuilder batch =
-                    new BatchBuilder(plan.outputTypes(), (int) Math.min(Batch.CAPACITY, FIRST_BATCH_ROWS + rowCount));
-            while (!batch.isFull() && hasNext()) {
+            BatchBuilder batch = new BatchBuilder(plan.outputTypes());
+            long maxRows = FIRST_BATCH_ROWS + rowCount;
+            while (batch.size() < maxRows && !batch.isFull() && hasNext()) {
                 addRow(batch);
             }
             return batch.build();

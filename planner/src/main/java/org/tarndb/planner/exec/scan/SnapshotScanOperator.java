@@ -3,14 +3,13 @@ package org.tarndb.planner.exec.scan;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.HeapSize;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Representation;
+import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotScan;
 
@@ -21,8 +20,6 @@ import org.tarndb.txn.snapshot.SnapshotScan;
 final class SnapshotScanOperator implements Operator {
     private static final int INITIAL_BATCH_ROWS = 32;
     private static final int GROWTH_FACTOR = 4;
-    /** A batch ends early when it reaches this size. */
-    private static final long BATCH_BYTES = 1 << 20;
 
     private final List<SnapshotColumn> columns;
     private final String uri;
@@ -32,7 +29,7 @@ final class SnapshotScanOperator implements Operator {
 
     private @Nullable SnapshotScan scan;
     private int capacity = INITIAL_BATCH_ROWS;
-    private long reservedBytes;
+    private final Reservation memory;
 
     /** Creates an operator that calls {@code opener} on first use. A null opener produces no rows. */
     SnapshotScanOperator(
@@ -44,12 +41,13 @@ final class SnapshotScanOperator implements Operator {
         this.columns = columns;
         this.uri = uri;
         this.context = context;
+        this.memory = context.memory().newReservation();
     }
 
     @Override
     public @Nullable Batch next() {
         context.cancellation().throwIfCancelled();
-        release();
+        memory.release();
         if (opener != null) {
             scan = opener.get();
             opener = null;
@@ -59,28 +57,24 @@ final class SnapshotScanOperator implements Operator {
     }
 
     private @Nullable Batch read(SnapshotScan source) {
-        ColumnVector[] vectors = columns.stream()
-                .map(column -> ColumnVector.of(column.type().representation(), capacity))
-                .toArray(ColumnVector[]::new);
-        int size = 0;
-        while (size < capacity && reservedBytes < BATCH_BYTES) {
+        BatchBuilder batch =
+                new BatchBuilder(columns.stream().map(SnapshotColumn::type).toList());
+        while (batch.size() < capacity && !batch.isFull()) {
             if (!source.next()) {
                 endScan();
                 break;
             }
-            long bytes = 0;
-            for (int i = 0; i < vectors.length; i++) {
-                bytes += store(source.value(i), i, vectors[i], size);
+            for (int i = 0; i < columns.size(); i++) {
+                batch.set(i, checkNull(source.value(i), i));
             }
-            reserve(bytes);
-            size++;
+            batch.endRow();
+            memory.resize(batch.bytes());
         }
         capacity = Math.min(capacity * GROWTH_FACTOR, Batch.CAPACITY);
-        return size == 0 ? null : Batch.of(vectors, size);
+        return batch.buildOrNull();
     }
 
-    /** Stores a value in a vector and returns its estimated size in bytes. */
-    private long store(@Nullable Object value, int column, ColumnVector destination, int position) {
+    private @Nullable Object checkNull(@Nullable Object value, int column) {
         if (value == null && !columns.get(column).isNullable()) {
             // The plan may have been optimized on the assumption that the column has no NULLs.
             throw new TarnException(
@@ -89,20 +83,7 @@ final class SnapshotScanOperator implements Operator {
                                     + columns.get(column).name() + "\"")
                     .withHint("Publish the table again.");
         }
-        destination.set(position, value);
-        return destination.representation() == Representation.OBJECT
-                ? HeapSize.of(columns.get(column).type(), value)
-                : Long.BYTES;
-    }
-
-    private void reserve(long bytes) {
-        context.memory().reserve(bytes, "SnapshotScan");
-        reservedBytes += bytes;
-    }
-
-    private void release() {
-        context.memory().release(reservedBytes);
-        reservedBytes = 0;
+        return value;
     }
 
     private void endScan() {
@@ -116,7 +97,7 @@ final class SnapshotScanOperator implements Operator {
     @Override
     public void close() {
         opener = null;
-        release();
+        memory.release();
         endScan();
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.ExpressionMemory;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -46,24 +47,25 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
         private final List<List<CompiledExpr>> rows;
         private final List<SqlType> types;
         private final ExecutionContext context;
+        private final ExpressionMemory memory;
         private int nextRow;
 
         ValuesOperator(List<List<CompiledExpr>> rows, List<SqlType> types, ExecutionContext context) {
             this.rows = rows;
             this.types = types;
             this.context = context;
+            this.memory = new ExpressionMemory(List.of(), context);
         }
 
         @Override
         public @Nullable Batch next() {
-            int count = Math.min(Batch.CAPACITY, rows.size() - nextRow);
-            if (count == 0) {
+            if (nextRow == rows.size()) {
                 return null;
             }
             context.cancellation().throwIfCancelled();
-            BatchBuilder builder = new BatchBuilder(types, count);
-            for (int i = 0; i < count; i++) {
-                builder.add(evaluate(rows.get(nextRow++)));
+            BatchBuilder builder = new BatchBuilder(types);
+            while (nextRow < rows.size() && !builder.isFull()) {
+                builder.add(memory.track(1, () -> evaluate(rows.get(nextRow++))));
             }
             return builder.build();
         }
@@ -84,6 +86,7 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
         @Override
         public void close() {
             nextRow = rows.size();
+            memory.release();
         }
     }
 }

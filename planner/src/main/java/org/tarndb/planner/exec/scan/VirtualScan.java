@@ -52,7 +52,7 @@ public record VirtualScan(String name, List<SqlType> outputTypes, VirtualScan.So
         @Override
         public @Nullable Batch next() {
             context.cancellation().throwIfCancelled();
-            BatchBuilder builder = new BatchBuilder(types, Batch.CAPACITY);
+            BatchBuilder builder = new BatchBuilder(types);
             while (rows.hasNext() && !builder.isFull()) {
                 builder.add(rows.next());
             }

@@ -1,16 +1,18 @@
 package org.tarndb.planner.exec.setop;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.sort.RowComparator;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** A node that keeps the first input row for each combination of values in the key columns. */
+/** A node that keeps the first input row for each combination of values in the key columns, by which the input must be sorted. */
 public record DistinctOn(Plan input, List<Integer> keys) implements Plan {
     public DistinctOn {
         keys = List.copyOf(keys);
@@ -38,24 +40,20 @@ public record DistinctOn(Plan input, List<Integer> keys) implements Plan {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        List<SqlType> types = keys.stream().map(outputTypes()::get).toList();
-        KeyTable seen = KeyTable.of(KeyTable.comparisonTypes(types), context.memory(), "DistinctOn");
-        Operator rows = input.open(context);
-        return Operator.of(() -> next(rows, seen, context), () -> {
-            rows.close();
-            seen.close();
-        });
-    }
+        RowComparator order = new RowComparator(SortKey.grouping(keys), outputTypes());
+        return input.open(context).map(new UnaryOperator<>() {
+            private ColumnVector @Nullable [] previous;
 
-    private @Nullable Batch next(Operator rows, KeyTable seen, ExecutionContext context) {
-        for (Batch batch; (batch = rows.next()) != null; ) {
-            context.cancellation().throwIfCancelled();
-            Batch first = seen.addAll(
-                    batch.withColumns(keys.stream().map(batch::column).toArray(ColumnVector[]::new)));
-            if (first.size() > 0) {
-                return first.withColumns(batch.columns());
+            @Override
+            public Batch apply(Batch batch) {
+                return batch.filter(position -> {
+                    boolean first = previous == null || order.compare(previous, 0, batch.columns(), position) != 0;
+                    if (first) {
+                        previous = RowComparator.copy(batch.columns(), position);
+                    }
+                    return first;
+                });
             }
-        }
-        return null;
+        });
     }
 }

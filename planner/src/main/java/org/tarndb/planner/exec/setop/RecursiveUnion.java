@@ -3,10 +3,10 @@ package org.tarndb.planner.exec.setop;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.KeyTable;
+import org.tarndb.planner.exec.KeySet;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -40,27 +40,24 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
     }
 
     private static final class RecursiveUnionOperator implements Operator {
-        private static final String NAME = "RecursiveUnion";
 
         private final RecursiveUnion plan;
         private final ExecutionContext context;
-        private final @Nullable KeyTable seen;
+        private final @Nullable KeySet seen;
         private Operator iteration;
-        private RowBuffer collected;
-        private @Nullable RowBuffer workTable;
+        private RowSpool collected;
+        private @Nullable RowSpool workTable;
 
         RecursiveUnionOperator(RecursiveUnion plan, ExecutionContext context) {
             this.plan = plan;
             this.context = context;
-            this.seen = plan.distinct()
-                    ? KeyTable.of(KeyTable.comparisonTypes(plan.outputTypes()), context.memory(), NAME)
-                    : null;
+            this.seen = plan.distinct() ? new KeySet(plan.outputTypes(), context) : null;
             this.collected = newBuffer();
             this.iteration = plan.seed().open(context);
         }
 
-        private RowBuffer newBuffer() {
-            return new RowBuffer(plan.outputTypes(), context.memory(), NAME);
+        private RowSpool newBuffer() {
+            return new RowSpool(plan.outputTypes(), context.memory());
         }
 
         @Override
@@ -78,9 +75,9 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
                     }
                     continue;
                 }
-                Batch newRows = seen == null ? batch : seen.addAll(batch);
+                Batch newRows = seen == null ? batch : batch.filter(position -> seen.add(batch.columns(), position));
                 if (newRows.size() > 0) {
-                    collected.append(newRows);
+                    collected.addAll(newRows);
                     return newRows;
                 }
             }

@@ -1,14 +1,26 @@
 package org.tarndb.planner.exec.setop;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.sort.Deduplicator;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -37,142 +49,81 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        if (kind == SetKind.UNION && all) {
-            return new UnionAll.UnionAllOperator(inputs, context);
+        if (kind != SetKind.UNION) {
+            BatchCursor counted = new BatchCursor(countByInput().open(context));
+            return new IntersectExceptOperator(this, counted, context);
         }
-        return kind == SetKind.UNION
-                ? new DistinctOperator(new UnionAll.UnionAllOperator(inputs, context), outputTypes(), context)
-                : new IntersectExceptOperator(this, context);
+        Operator rows = new UnionAll.UnionAllOperator(inputs, context);
+        if (all) {
+            return rows;
+        }
+        Deduplicator distinct = new Deduplicator(
+                outputTypes(), IntStream.range(0, outputTypes().size()).toArray(), context);
+        BatchCursor immediate = new BatchCursor(rows.map(distinct::filter));
+        return Operator.of(() -> immediate.hasRow() ? immediate.next() : distinct.nextDeferred(), () -> {
+            rows.close();
+            distinct.close();
+        });
     }
-
-    /** An operator that removes duplicate rows. */
-    private static final class DistinctOperator implements Operator {
-        private final Operator input;
-        private final KeyTable seen;
-        private final ExecutionContext context;
-
-        DistinctOperator(Operator input, List<SqlType> types, ExecutionContext context) {
-            this.input = input;
-            this.seen = KeyTable.of(KeyTable.comparisonTypes(types), context.memory(), "Distinct");
-            this.context = context;
+    /** Returns a plan for each distinct row followed by its number of occurrences in each input. */
+    private Plan countByInput() {
+        int width = outputTypes().size();
+        List<Plan> marked = new ArrayList<>();
+        List<AggregateCall> counts = new ArrayList<>();
+        for (int input = 0; input < inputs.size(); input++) {
+            List<Expr> columns = new ArrayList<>(Exprs.columns(outputTypes(), 0));
+            columns.addAll(Collections.nCopies(inputs.size(), Literal.ofNull(SqlType.BOOLEAN)));
+            columns.set(width + input, Literal.TRUE);
+            marked.add(Project.of(inputs.get(input), columns));
+            counts.add(AggregateCall.of(AggregateFunction.COUNT, SqlType.BIGINT, width + input));
         }
-
-        @Override
-        public @Nullable Batch next() {
-            Batch batch;
-            while ((batch = input.next()) != null) {
-                context.cancellation().throwIfCancelled();
-                Batch newRows = seen.addAll(batch);
-                if (newRows.size() > 0) {
-                    return newRows;
-                }
-            }
-            return null;
-        }
-
-        @Override
-        public void close() {
-            input.close();
-            seen.close();
-        }
+        return Aggregate.of(
+                new UnionAll(marked), IntStream.range(0, width).boxed().toList(), counts, estimatedRows);
     }
-
-    /** The operator for INTERSECT and EXCEPT. It filters the first input using row counts from the other inputs. */
+    /** An operator that emits each distinct row as often as its counts require. */
     private static final class IntersectExceptOperator implements Operator {
-        private final boolean intersect;
-        private final boolean all;
-        private final List<Plan> others;
-        private final Operator first;
-        private final KeyTable keys;
+        private final SetOperation plan;
+        private final BatchCursor counted;
         private final ExecutionContext context;
-        /** For each key number, how many more copies INTERSECT may emit or EXCEPT must drop. */
-        private int[] counts = new int[16];
-        /** The rows emitted so far, for duplicate elimination. */
-        private final KeyTable emitted;
+        private final BatchBuilder output;
+        private long emitted;
 
-        private boolean counted;
-
-        IntersectExceptOperator(SetOperation operation, ExecutionContext context) {
-            this.intersect = operation.kind() == SetKind.INTERSECT;
-            this.all = operation.all();
-            this.others = operation.inputs().subList(1, operation.inputs().size());
+        IntersectExceptOperator(SetOperation plan, BatchCursor counted, ExecutionContext context) {
+            this.plan = plan;
+            this.counted = counted;
             this.context = context;
-            String name = operation.kind().name();
-            this.keys = KeyTable.of(KeyTable.comparisonTypes(operation.outputTypes()), context.memory(), name);
-            this.emitted = KeyTable.of(KeyTable.comparisonTypes(operation.outputTypes()), context.memory(), name);
-            this.first = operation.inputs().get(0).open(context);
+            this.output = new BatchBuilder(plan.outputTypes());
         }
 
         @Override
         public @Nullable Batch next() {
-            if (!counted) {
-                counted = true;
-                countOthers();
-            }
-            Batch batch;
-            while ((batch = first.next()) != null) {
-                context.cancellation().throwIfCancelled();
-                int[] selection = new int[batch.size()];
-                int count = 0;
-                for (int row = 0; row < batch.size(); row++) {
-                    if (accept(batch.columns(), batch.position(row))) {
-                        selection[count++] = batch.position(row);
-                    }
-                }
-                if (count > 0) {
-                    return batch.select(selection, count);
+            context.cancellation().throwIfCancelled();
+            while (!output.isFull() && counted.hasRow()) {
+                if (emitted++ < copies()) {
+                    output.add(Arrays.copyOf(counted.batch().columns(), output.columns().length), counted.position());
+                } else {
+                    counted.advance();
+                    emitted = 0;
                 }
             }
-            return null;
+            return output.buildOrNull();
         }
 
-        private boolean accept(ColumnVector[] columns, int position) {
-            int key = keys.find(columns, position);
-            boolean inOthers = key >= 0 && this.counts[key] > 0;
-            if (!all) {
-                int previousSize = emitted.size();
-                return inOthers == intersect && emitted.add(columns, position) == previousSize;
+        private long copies() {
+            long copies = plan.all ? count(0) : Math.min(1, count(0));
+            for (int input = 1; input < plan.inputs.size(); input++) {
+                copies = plan.kind == SetKind.INTERSECT ? Math.min(copies, count(input)) : copies - count(input);
             }
-            if (inOthers) {
-                this.counts[key]--;
-            }
-            return inOthers == intersect;
+            return copies;
         }
 
-        private void countOthers() {
-            for (int i = 0; i < others.size(); i++) {
-                int[] before = i > 0 && intersect ? counts.clone() : null;
-                if (before != null) {
-                    Arrays.fill(counts, 0);
-                }
-                count(others.get(i));
-                for (int key = 0; before != null && key < counts.length; key++) {
-                    counts[key] = Math.min(counts[key], key < before.length ? before[key] : 0);
-                }
-            }
-        }
-
-        private void count(Plan plan) {
-            try (Operator input = plan.open(context)) {
-                Batch batch;
-                while ((batch = input.next()) != null) {
-                    context.cancellation().throwIfCancelled();
-                    for (int row = 0; row < batch.size(); row++) {
-                        int key = keys.add(batch.columns(), batch.position(row));
-                        if (key >= counts.length) {
-                            counts = Arrays.copyOf(counts, counts.length * 2);
-                        }
-                        counts[key]++;
-                    }
-                }
-            }
+        private long count(int input) {
+            return ((LongVector) counted.batch().column(output.columns().length + input)).values()[counted.position()];
         }
 
         @Override
         public void close() {
-            first.close();
-            keys.close();
-            emitted.close();
+            counted.close();
         }
     }
 }

@@ -16,6 +16,6 @@ public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double e
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return context.workTable(workTableId).scan();
+        return context.workTable(workTableId).scan(context.cancellation());
     }
 }

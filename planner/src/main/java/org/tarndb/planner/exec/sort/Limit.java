@@ -120,17 +120,9 @@ public record Limit(
                 int count = (int) Math.min(batch.size() - from, remaining);
                 toSkip = 0;
                 remaining -= count;
-                return count == batch.size() ? batch : slice(batch, from, count);
+                return batch.slice(from, count);
             }
             return null;
-        }
-
-        private static Batch slice(Batch batch, int from, int count) {
-            int[] selection = new int[count];
-            for (int i = 0; i < count; i++) {
-                selection[i] = batch.position(from + i);
-            }
-            return batch.select(selection, count);
         }
 
         @Override

@@ -4,52 +4,48 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
 /** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
-public final class RowSorter {
+final class RowSorter {
     private static final int INSERTION_SORT_THRESHOLD = 16;
     private static final int CHECK_INTERVAL = 1 << 14;
 
-    /** Bytes per row for the sorted row numbers, which outlive the sort. */
-    private static final long RESULT_BYTES = Integer.BYTES;
+    /** The working memory for the row numbers, the key prefixes and the merge buffer. */
+    static final long BYTES_PER_ROW = Long.BYTES + 2 * Integer.BYTES;
 
-    /** Bytes per row for the key prefixes and the merge buffer. */
-    private static final long SORTING_BYTES = Long.BYTES + Integer.BYTES;
-
-    private final RowBuffer rows;
+    private final Batch rows;
     private final RowComparator order;
     private final ExecutionContext context;
     private final long[] prefixes;
     private int rowsSinceCancelCheck;
 
-    /** Creates a sorter and charges its working memory to the buffer. */
-    public RowSorter(RowBuffer rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
+    RowSorter(Batch rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
         this.rows = rows;
         this.order = new RowComparator(keys, types);
         this.context = context;
-        rows.reserve((SORTING_BYTES + RESULT_BYTES) * rows.size());
+
         SortKey first = keys.isEmpty() ? null : keys.get(0);
         this.prefixes = first == null ? new long[rows.size()] : SortPrefix.of(rows, first, types.get(first.column()));
     }
 
     private int compare(int a, int b) {
         int byPrefix = Long.compare(prefixes[a], prefixes[b]);
-        return byPrefix != 0 ? byPrefix : order.compare(rows, a, b);
+        return byPrefix != 0 ? byPrefix : order.compare(rows.columns(), a, rows.columns(), b);
     }
 
     /** Returns the row numbers in sorted order. May be called only once. */
-    public int[] sort() {
+    int[] sort() {
         int[] rowNumbers = new int[rows.size()];
         for (int i = 0; i < rowNumbers.length; i++) {
             rowNumbers[i] = i;
         }
         sort(rowNumbers, 0, rowNumbers.length, new int[rowNumbers.length]);
-        rows.release(SORTING_BYTES * rows.size());
+
         return rowNumbers;
     }
 
@@ -104,15 +100,14 @@ public final class RowSorter {
 
         private SortPrefix() {}
 
-        static long[] of(RowBuffer rows, SortKey key, SqlType type) {
+        static long[] of(Batch rows, SortKey key, SqlType type) {
             long[] prefixes = new long[rows.size()];
             for (int row = 0; row < prefixes.length; row++) {
-                ColumnVector vector = rows.vector(row, key.column());
-                int position = RowBuffer.position(row);
-                if (vector.isNull(position)) {
+                ColumnVector vector = rows.column(key.column());
+                if (vector.isNull(row)) {
                     prefixes[row] = key.nullsFirst() ? Long.MIN_VALUE : Long.MAX_VALUE;
                 } else {
-                    long prefix = ofValue(vector, position, type);
+                    long prefix = ofValue(vector, row, type);
                     prefixes[row] = key.descending() ? ~prefix : prefix;
                 }
             }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.sort;
 
+import java.util.List;
+
 /**
  * An ORDER BY item.
  *
@@ -9,5 +11,10 @@ public record SortKey(int column, boolean descending, boolean nullsFirst) {
     @Override
     public String toString() {
         return "$" + column + (descending ? " DESC" : "") + (nullsFirst ? " NULLS FIRST" : " NULLS LAST");
+    }
+
+    /** Returns keys that bring rows with equal values in the columns together. */
+    public static List<SortKey> grouping(List<Integer> columns) {
+        return columns.stream().map(column -> new SortKey(column, false, true)).toList();
     }
 }

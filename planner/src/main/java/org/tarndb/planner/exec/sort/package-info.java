@@ -1,4 +1,4 @@
-/** ORDER BY, OFFSET and LIMIT. */
+/** ORDER BY, OFFSET and LIMIT, and the external sort through which hash tables spill. */
 @NullMarked
 package org.tarndb.planner.exec.sort;
 

@@ -5,7 +5,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
@@ -14,7 +14,7 @@ public record EagerQueryPlan(Plan operators, List<ResultColumn> columns, List<Sq
         implements QueryPlan {
     @Override
     public Rows open(ReadView view, StatementContext context) {
-        return PlanRows.buffered(operators, columns, context.execution(view));
+        return ResultBuffer.of(operators, columns, context.execution(view));
     }
 
     @Override

@@ -5,7 +5,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
@@ -14,7 +14,7 @@ public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlTy
         implements StatementPlan {
     /** Executes the query and locks its rows. If the statement is restarted, this is called again with a new scope. */
     public Rows open(StatementScope scope, StatementContext context) {
-        return PlanRows.buffered(operators, columns, context.execution(scope));
+        return ResultBuffer.of(operators, columns, context.execution(scope));
     }
 
     @Override

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.SnapshotSource;
@@ -30,6 +29,8 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.history.VersionHistory;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.Snapshots;
@@ -41,6 +42,7 @@ import org.tarndb.txn.view.VersionReadView;
  */
 public final class StatementContext implements EvaluationContext, VersionResolver {
     private final Env env;
+    private final SessionMemory sessionMemory;
     private final SessionInfo session;
     private final Parameters parameters;
     private final Cancellation cancellation;
@@ -49,6 +51,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private final ExternalAccess externalAccess;
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
+    private @Nullable QueryMemory memory;
     private @Nullable Map<Integer, SqlType> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
@@ -63,6 +66,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
      */
     public StatementContext(
             Database database,
+            SessionMemory sessionMemory,
             SessionInfo session,
             Parameters parameters,
             Cancellation cancellation,
@@ -70,6 +74,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
             ExternalAccess externalAccess) {
         this.env = database.env();
         this.history = database.history();
+        this.sessionMemory = sessionMemory;
         this.session = session;
         this.parameters = parameters;
         this.cancellation = cancellation;
@@ -119,17 +124,10 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         throw TarnException.internal("correlation variable " + correlationId + " is used outside a plan");
     }
 
-    /** Creates an operator context with a fresh memory budget. */
+    /** Creates an operator context. */
     public ExecutionContext execution(ReadView view) {
         ExecutionContext execution = new ExecutionContext(
-                view,
-                parameters,
-                cancellation,
-                statementTime(),
-                MemoryBudget.ofDefault(),
-                session,
-                env.entropy(),
-                this);
+                view, parameters, cancellation, statementTime(), memory(), session, env.entropy(), this);
         execution.setProfile(profile);
         return execution;
     }
@@ -229,9 +227,16 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return open.table(source);
     }
 
-    /** Returns whether the execution has open table snapshots that {@link #close} must release. */
-    public boolean holdsSnapshots() {
-        return snapshots != null;
+    /** Returns the memory and temporary files of this execution. */
+    public QueryMemory memory() {
+        if (memory == null) {
+            memory = sessionMemory.newQuery();
+        }
+        return memory;
+    }
+    /** Returns whether the execution may hold memory, files or table snapshots that {@link #close} must release. */
+    public boolean holdsResources() {
+        return memory != null || snapshots != null;
     }
 
     /** Returns the table snapshots that this execution has opened so far. */
@@ -239,8 +244,11 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return snapshots == null ? List.of() : List.copyOf(snapshots.tables.keySet());
     }
 
-    /** Closes the table snapshots opened by this execution. Idempotent. */
+    /** Releases the memory, temporary files and table snapshots of this execution. Idempotent. */
     public void close() {
+        if (memory != null) {
+            memory.close();
+        }
         OpenSnapshots open = snapshots;
         if (open != null) {
             snapshots = null;

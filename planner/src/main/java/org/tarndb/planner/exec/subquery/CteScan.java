@@ -1,12 +1,11 @@
 package org.tarndb.planner.exec.subquery;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -30,7 +29,7 @@ public record CteScan(SubPlan query) implements Plan {
     @Override
     public Operator createOperator(ExecutionContext context) {
         return new Operator() {
-            private int nextRow;
+            private long nextRow;
 
             @Override
             public @Nullable Batch next() {
@@ -52,32 +51,30 @@ public record CteScan(SubPlan query) implements Plan {
 
     /** The rows that the query has produced so far. */
     static final class Spool {
+        private static final int READERS = 2;
         private final Operator source;
-        private final RowBuffer rows;
+        private final RowSpool rows;
         private boolean exhausted;
 
         Spool(Plan query, ExecutionContext context) {
             source = query.open(context);
-            rows = new RowBuffer(query.outputTypes(), context.memory(), "CteScan");
+            rows = new RowSpool(query.outputTypes(), context.memory(), READERS);
             context.onCloseShared(source::close);
             context.onCloseShared(rows::close);
         }
 
         @Nullable
-        Batch read(int from) {
+        Batch read(long from) {
             if (from == rows.size() && !exhausted) {
                 Batch batch = source.next();
                 if (batch == null) {
                     exhausted = true;
                     source.close();
                 } else {
-                    rows.append(batch);
+                    rows.addAll(batch);
                 }
             }
-            int count = Math.min(Batch.CAPACITY, rows.size() - from);
-            return count == 0
-                    ? null
-                    : rows.batch(IntStream.range(from, from + count).toArray(), 0, count);
+            return rows.read(from);
         }
     }
 }

@@ -1,18 +1,21 @@
 package org.tarndb.planner.exec.subquery;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.KeySet;
 import org.tarndb.planner.exec.Operator;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.AnyMatcher;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.ArrayBuilder;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -32,8 +35,6 @@ public record SubqueryRunner(
         boolean hasHiddenInputs,
         @Nullable AnyMatcher matcher)
         implements Subquery.Body {
-    private static final String NAME = "SubPlan";
-    private static final long HASH_ENTRY_BYTES = 64;
 
     /** The ways to reduce the rows of a subquery to one value. */
     public enum Kind {
@@ -65,7 +66,7 @@ public record SubqueryRunner(
             return switch (kind) {
                 case SCALAR -> singleValue(rows);
                 case EXISTS -> rows.next() != null;
-                case ARRAY -> array(rows, context);
+                case ARRAY -> array(rows);
                 case ANY ->
                     Objects.requireNonNull(matcher)
                             .scan(Arrays.copyOfRange(values, outerValues, values.length), rows::next, context);
@@ -86,37 +87,36 @@ public record SubqueryRunner(
         return value;
     }
 
-    private List<@Nullable Object> array(Operator rows, ExecutionContext context) {
-        try (RowBuffer buffer = readAll(rows, context)) {
-            List<@Nullable Object> elements = new ArrayList<>(buffer.size());
-            for (int row = 0; row < buffer.size(); row++) {
-                elements.add(buffer.vector(row, 0).get(RowBuffer.position(row)));
-            }
-            return elements;
+    private List<@Nullable Object> array(Operator rows) {
+        ArrayBuilder array = new ArrayBuilder(plan.outputTypes().get(0));
+        for (BatchCursor cursor = new BatchCursor(rows); cursor.hasRow(); cursor.advance()) {
+            array.add(cursor.batch().column(0).get(cursor.position()));
         }
+        return array.elements();
     }
 
     private AnyMatcher.Candidates materialize(ExecutionContext context) {
+        AnyMatcher test = Objects.requireNonNull(matcher);
+        ComparisonType type = test.equalityType();
         try (Operator rows = plan.open(context)) {
-            RowBuffer buffer = readAll(rows, context);
-            context.onCloseShared(buffer::close);
-            buffer.reserve(HASH_ENTRY_BYTES * buffer.size());
-            return Objects.requireNonNull(matcher)
-                    .prepare(
-                            IntStream.range(0, buffer.chunkCount())
-                                    .mapToObj(buffer::chunk)
-                                    .toList(),
-                            context);
+            if (type != null) {
+                KeySet keys = new KeySet(List.of(type.target()), context);
+                context.onCloseShared(keys::close);
+                return test.hash(
+                        rows::next,
+                        value -> keys.add(key(type, value), 0),
+                        value -> keys.contains(key(type, value), 0),
+                        context);
+            }
+            RowSpool spool = new RowSpool(plan.outputTypes(), context.memory());
+            context.onCloseShared(spool::close);
+            spool.addAll(rows);
+            return operands -> test.scan(operands, spool.scan(context.cancellation())::next, context);
         }
     }
 
-    private RowBuffer readAll(Operator rows, ExecutionContext context) {
-        RowBuffer buffer = new RowBuffer(plan.outputTypes(), context.memory(), NAME);
-        for (Batch batch; (batch = rows.next()) != null; ) {
-            context.cancellation().throwIfCancelled();
-            buffer.append(batch);
-        }
-        return buffer;
+    private static ColumnVector[] key(ComparisonType type, Object value) {
+        return new ColumnVector[] {ColumnVector.constant(type.representation(), value, 1)};
     }
 
     @Override

@@ -1,36 +1,41 @@
 package org.tarndb.planner.exec.window;
 
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
-import org.tarndb.planner.exec.KeyTable;
+import org.tarndb.planner.exec.KeySet;
 import org.tarndb.planner.exec.aggregate.Accumulator;
 import org.tarndb.planner.exec.aggregate.Accumulators;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.function.ComparisonType;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
 
-/**
- * An evaluator for an aggregate over the window frames of one partition. It adds the rows that enter the frame and
- * removes those that leave it. If the accumulator cannot remove a row, the aggregate is recomputed.
- */
-final class FrameAggregate {
-    private static final String NAME = "Window";
+/** An evaluator for an aggregate over window frames. It takes constant amortized time per row, except for DISTINCT and collecting aggregates. */
+final class FrameAggregate implements CallEvaluator {
+    /** The accumulator group that holds the current frame. */
+    private static final int RESULT = 0;
+    /** Floating-point frames up to this size are added from left to right, so that they round exactly as in PostgreSQL. */
+    private static final int MAX_RECOMPUTED_ROWS = 64;
 
     private final AggregateCall call;
-    private final List<SqlType> inputTypes;
     private final WindowPartition partition;
     private final FrameBounds frames;
     private final ExecutionContext context;
     private final int[] stateColumns;
     private final int[] distinctColumns;
-    private Accumulator accumulator;
-    private @Nullable KeyTable seen;
+    private final Reservation memory;
+    private final Accumulator accumulator;
+    private final @Nullable KeySet seen;
+    /** The frame, or its part before the excluded rows. */
+    private final SlidingRange head;
+    /** The part of the frame after the excluded rows. */
+    private final SlidingRange tail;
+
     private int start;
-    /** The exclusive end of the rows added to the accumulator. */
     private int end;
+    private @Nullable Object result;
 
     FrameAggregate(
             AggregateCall call,
@@ -39,84 +44,86 @@ final class FrameAggregate {
             FrameBounds frames,
             ExecutionContext context) {
         this.call = call;
-        this.inputTypes = inputTypes;
         this.partition = partition;
         this.frames = frames;
         this.context = context;
         this.stateColumns = call.stateColumns();
         this.distinctColumns = call.distinctColumns();
-        this.accumulator = newAccumulator();
+        this.memory = context.memory().newReservation();
+        this.accumulator = Accumulators.of(call, inputTypes, memory, context);
+        this.seen = call.distinct()
+                ? new KeySet(call.arguments().stream().map(inputTypes::get).toList(), context)
+                : null;
+        this.head = new SlidingRange(accumulator, slot -> 2 * slot + 1, this::add);
+        this.tail = new SlidingRange(accumulator, slot -> 2 * slot + 2, this::add);
+        accumulator.ensureCapacity(1);
     }
 
-    private Accumulator newAccumulator() {
-        Accumulator created = Accumulators.of(call, inputTypes, context);
-        created.ensureCapacity(1);
-        if (call.distinct()) {
-            List<ComparisonType> commonTypes = KeyTable.comparisonTypes(
-                    Arrays.stream(distinctColumns).mapToObj(inputTypes::get).toList());
-            seen = KeyTable.of(commonTypes, context.memory(), NAME);
-        }
-        return created;
-    }
-
-    /** Writes the aggregate over a row's frame to a vector position. Rows and positions must be consecutive. */
-    void evaluate(int row, ColumnVector destination, int position) {
+    @Override
+    public void evaluate(int row, ColumnVector destination, int position) {
         int from = frames.start(row);
         int to = Math.max(from, frames.end(row));
-        if (row > 0 && !frames.hasExclusion() && from == start && to == end) {
-            destination.copy(position, destination, position - 1);
+        boolean extendsPrevious = row > 0 && !frames.hasExclusion() && from == start && to >= end;
+        if (extendsPrevious && to == end) {
+            destination.set(position, result);
             return;
         }
-        while (start < from && from < end && !frames.hasExclusion() && remove(start)) {
-            start++;
+        if (row == 0) {
+            head.reset();
+            tail.reset();
         }
-        if (frames.hasExclusion() || from != start || to < end) {
-            context.cancellation().throwIfCancelled();
-            release();
-            accumulator = newAccumulator();
-            start = from;
-            end = from;
+        if (extendsPrevious && accumulator.isMergeable()) {
+            addFrame(row, end, to);
+        } else {
+            compute(row, from, to);
         }
-        for (; end < to; end++) {
-            if (!frames.excludes(row, end)) {
-                add(end);
+        start = from;
+        end = to;
+        accumulator.writeResult(RESULT, destination, position);
+        result = destination.get(position);
+    }
+
+    private void compute(int row, int from, int to) {
+        accumulator.clear(RESULT);
+        if (seen != null) {
+            seen.clear();
+        }
+        if (seen != null
+                || !accumulator.isMergeable()
+                || (call.type().kind().isApproximate() && to - from <= MAX_RECOMPUTED_ROWS)) {
+            addFrame(row, from, to);
+        } else if (frames.hasExclusion()) {
+            head.mergeInto(RESULT, from, Math.min(to, frames.exclusionStart(row)));
+            addFrame(row, Math.max(from, row), Math.min(to, row + 1));
+            tail.mergeInto(RESULT, Math.max(from, frames.exclusionEnd(row)), to);
+        } else {
+            head.mergeInto(RESULT, from, to);
+        }
+    }
+
+    private void addFrame(int row, int from, int to) {
+        for (int other = from; other < to; other++) {
+            if (!frames.excludes(row, other)) {
+                add(other, RESULT);
             }
         }
-        accumulator.writeResult(0, destination, position);
     }
 
-    private void add(int row) {
-        if (passesFilter(row) && (seen == null || isNew(seen, row))) {
-            accumulator.add(vectors(row, stateColumns), partition.position(row), 0);
+    private void add(int row, int group) {
+        context.cancellation().throwIfCancelled();
+        Batch batch = partition.batch(row);
+        int position = partition.position(row);
+        boolean passes = call.filter() == AggregateCall.NO_FILTER
+                || Boolean.TRUE.equals(batch.column(call.filter()).get(position));
+        if (passes && (seen == null || seen.add(batch.project(distinctColumns).columns(), position))) {
+            accumulator.add(batch.project(stateColumns).columns(), position, group);
         }
     }
 
-    private boolean remove(int row) {
-        return !passesFilter(row)
-                || (seen == null && accumulator.remove(vectors(row, stateColumns), partition.position(row), 0));
-    }
-
-    private boolean passesFilter(int row) {
-        return call.filter() == AggregateCall.NO_FILTER || Boolean.TRUE.equals(partition.value(row, call.filter()));
-    }
-
-    private boolean isNew(KeyTable table, int row) {
-        ColumnVector[] arguments = vectors(row, distinctColumns);
-
-        int before = table.size();
-        return table.add(arguments, partition.position(row)) == before;
-    }
-
-    private ColumnVector[] vectors(int row, int[] columns) {
-        ColumnVector[] vectors = new ColumnVector[columns.length];
-        for (int i = 0; i < columns.length; i++) {
-            vectors[i] = partition.vector(row, columns[i]);
-        }
-        return vectors;
-    }
-
-    void release() {
+    @Override
+    public void release() {
         accumulator.release();
+        memory.release();
         if (seen != null) {
             seen.close();
         }

@@ -126,10 +126,23 @@ final class FrameBounds {
         return frame.exclusion() != WindowFrame.Exclusion.NO_OTHERS;
     }
 
+    /** Returns the first row that an EXCLUDE clause can remove. */
+    int exclusionStart(int row) {
+        return frame.exclusion() == WindowFrame.Exclusion.CURRENT_ROW
+                ? row
+                : partition.groupStart(partition.group(row));
+    }
+
+    int exclusionEnd(int row) {
+        return frame.exclusion() == WindowFrame.Exclusion.CURRENT_ROW
+                ? row + 1
+                : partition.groupEnd(partition.group(row));
+    }
+
     /**
      * An {@code offset PRECEDING} or {@code offset FOLLOWING} bound of a RANGE frame.
      *
-     * <p>The offset is applied to the current row's sort key, and the boundary is found by binary search. If the sort key
+     * <p>The offset is applied to the current row's sort key, and the boundary is found by moving from the previous row's boundary. If the sort key
      * is NULL, the boundary is the edge of the row's peer group. If the arithmetic overflows, the boundary lies beyond all
      * non-NULL keys.
      */
@@ -142,6 +155,7 @@ final class FrameBounds {
         private final boolean following;
 
         private final ExecutionContext context;
+        private int boundary;
 
         private RangeBound(
                 SortKey key, SqlType keyType, CompiledExpr target, boolean following, ExecutionContext context) {
@@ -207,18 +221,15 @@ final class FrameBounds {
             if (bound == null) {
                 return nonNullEdge(partition, following);
             }
-            int low = 0;
-            int high = partition.size();
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                int order = compare(partition, middle, bound);
-                if (order < 0 || (after && order == 0)) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
+            int threshold = after ? 1 : 0;
+            boundary = Math.min(boundary, partition.size());
+            while (boundary > 0 && compare(partition, boundary - 1, bound) >= threshold) {
+                boundary--;
             }
-            return low;
+            while (boundary < partition.size() && compare(partition, boundary, bound) < threshold) {
+                boundary++;
+            }
+            return boundary;
         }
 
         /** Returns the sort key plus or minus the offset, converted for comparison, or null on overflow. */

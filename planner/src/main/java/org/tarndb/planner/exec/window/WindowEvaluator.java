@@ -4,25 +4,29 @@ import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** An evaluator for a non-aggregate window function over one partition (ISO/IEC 9075-2, subclause 6.11). */
-final class WindowEvaluator {
+final class WindowEvaluator implements CallEvaluator {
     private static final int NO_ROW = -1;
 
     private final WindowCall call;
     private final WindowPartition partition;
     private final FrameBounds frames;
+    private final Cancellation cancellation;
 
-    WindowEvaluator(WindowCall call, WindowPartition partition, FrameBounds frames) {
+    WindowEvaluator(WindowCall call, WindowPartition partition, FrameBounds frames, Cancellation cancellation) {
+        this.cancellation = cancellation;
         this.call = call;
         this.partition = partition;
         this.frames = frames;
     }
 
-    /** Writes the result for a row to a vector position. */
-    void evaluate(int row, ColumnVector destination, int position) {
+    @Override
+    public void evaluate(int row, ColumnVector destination, int position) {
+        cancellation.throwIfCancelled();
         switch (call.function()) {
             case ROW_NUMBER -> setLong(destination, position, row + 1L);
             case RANK -> setLong(destination, position, rank(row));
@@ -147,6 +151,10 @@ final class WindowEvaluator {
 
     /** Returns the nth row of the frame, skipping rows removed by EXCLUDE or IGNORE NULLS. */
     private int nth(int row, long n) {
+        if (!frames.hasExclusion() && !call.ignoreNulls()) {
+            int start = frames.start(row);
+            return n <= frames.end(row) - start ? (int) (start + n - 1) : NO_ROW;
+        }
         long remaining = n;
         for (int candidate = frames.start(row), end = frames.end(row); candidate < end; candidate++) {
             if (isEligible(row, candidate) && --remaining == 0) {

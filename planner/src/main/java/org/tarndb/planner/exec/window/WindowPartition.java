@@ -1,61 +1,81 @@
 package org.tarndb.planner.exec.window;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.exec.RowBuffer;
+import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.exec.sort.RowComparator;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
-/** The sorted rows of one window partition, numbered from 0. Rows with equal sort keys form a peer group. */
-final class WindowPartition {
-    private final RowBuffer rows;
-    private final int[] sorted;
-    private final int from;
-    private final int size;
-    /** The peer group number of each row. */
-    private final int[] groupOf;
-    /** The first row of each peer group, followed by the partition size. */
-    private final int[] groupStarts;
+/** The sorted rows of the current window partition, numbered from 0. Rows with equal sort keys form a peer group. A large partition is read from disk. */
+final class WindowPartition implements AutoCloseable {
+    private static final int READERS_PER_CALL = 4;
 
-    /** Creates the partition for the entries of {@code sorted} between {@code from} (inclusive) and {@code to}. */
-    WindowPartition(RowBuffer rows, int[] sorted, int from, int to, RowComparator order) {
-        this.rows = rows;
-        this.sorted = sorted;
-        this.from = from;
-        this.size = to - from;
-        this.groupOf = new int[size];
-        int groups = 0;
-        for (int row = 1; row < size; row++) {
-            if (order.compare(rows, bufferRow(row - 1), bufferRow(row)) != 0) {
-                groups++;
+    private final RowComparator partitionOrder;
+    private final RowComparator peerOrder;
+    private final int width;
+    /** The input rows, each followed by its peer group number. */
+    private final RowSpool rows;
+    /** The first row of each peer group. */
+    private final RowSpool groupStarts;
+
+    WindowPartition(Window plan, ExecutionContext context) {
+        List<SqlType> types = plan.input().outputTypes();
+        int readers = READERS_PER_CALL * plan.calls().size();
+        this.partitionOrder = new RowComparator(SortKey.grouping(plan.partition()), types);
+        this.peerOrder = new RowComparator(plan.order(), types);
+        this.width = types.size();
+        this.rows = new RowSpool(BatchBuilder.withNumber(types), context.memory(), readers);
+        this.groupStarts = new RowSpool(List.of(SqlType.BIGINT), context.memory(), readers);
+    }
+    /** Reads the next partition from sorted rows, whose last column receives the group numbers. Returns false if there is none. */
+    boolean load(BatchCursor input) {
+        rows.clear();
+        groupStarts.clear();
+        ColumnVector[] previous = null;
+        int previousPosition = 0;
+        for (; input.hasRow(); input.advance()) {
+            ColumnVector[] row = input.batch().columns();
+            int position = input.position();
+            if (previous != null && partitionOrder.compare(previous, previousPosition, row, position) != 0) {
+                break;
             }
-            groupOf[row] = groups;
+            if (previous == null || peerOrder.compare(previous, previousPosition, row, position) != 0) {
+                groupStarts.add(new Object[] {rows.size()});
+            }
+            ((LongVector) row[width]).values()[position] = groupStarts.size() - 1;
+            rows.add(row, position);
+            previous = row;
+            previousPosition = position;
         }
-        this.groupStarts = new int[groups + 2];
-        for (int row = size - 1; row >= 0; row--) {
-            groupStarts[groupOf[row]] = row;
+        if (rows.size() >= Integer.MAX_VALUE) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "window partition has too many rows");
         }
-        groupStarts[groups + 1] = size;
+        return previous != null;
     }
 
     int size() {
-        return size;
+        return (int) rows.size();
     }
-
-    /** Converts a row number within the partition to an index into the whole sorted input. */
-    int sortedIndex(int row) {
-        return from + row;
-    }
-
-    int bufferRow(int row) {
-        return sorted[from + row];
+    /** Returns the batch that contains a row at its {@link #position}. */
+    Batch batch(int row) {
+        return rows.page(row).rows();
     }
 
     ColumnVector vector(int row, int column) {
-        return rows.vector(bufferRow(row), column);
+        return batch(row).column(column);
     }
 
     int position(int row) {
-        return RowBuffer.position(bufferRow(row));
+        return rows.page(row).position(row);
     }
 
     @Nullable
@@ -68,19 +88,29 @@ final class WindowPartition {
     }
 
     int group(int row) {
-        return groupOf[row];
+        return number(rows, row, width);
     }
 
     int groups() {
-        return groupStarts.length - 1;
+        return (int) groupStarts.size();
     }
-
     /** Returns the first row of a peer group, or the partition size if {@code group} equals the group count. */
     int groupStart(int group) {
-        return groupStarts[group];
+        return group == groups() ? size() : number(groupStarts, group, 0);
     }
 
     int groupEnd(int group) {
-        return groupStarts[group + 1];
+        return groupStart(group + 1);
+    }
+
+    private static int number(RowSpool spool, int row, int column) {
+        RowSpool.Page page = spool.page(row);
+        return (int) ((LongVector) page.rows().column(column)).values()[page.position(row)];
+    }
+
+    @Override
+    public void close() {
+        rows.close();
+        groupStarts.close();
     }
 }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Filter;
-import org.tarndb.planner.exec.MemoryBudget;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRunner;
 import org.tarndb.planner.expr.Call;
@@ -119,8 +118,7 @@ class ScanTest {
 
     private List<List<@Nullable Object>> run(Plan plan, Parameters parameters) {
         ReadView view = database.confirmed();
-        return PlanRunner.run(
-                plan, PlanRunner.context(view, parameters, MemoryBudget.DEFAULT_BYTES, Cancellation.never()));
+        return PlanRunner.run(plan, PlanRunner.context(view, parameters, 0, Cancellation.never()));
     }
 
     private static Plan scan(TableDef table) {

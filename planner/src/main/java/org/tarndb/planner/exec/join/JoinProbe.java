@@ -1,0 +1,245 @@
+package org.tarndb.planner.exec.join;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.ExpressionMemory;
+import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.RowSpool;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.BooleanVector;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.type.SqlType;
+
+/** The probe phase of a join. It tests candidate pairs one batch at a time, and copies the columns that the condition does not use only for matches.
+ *
+ * <p>If the table holds only part of the right input, the left rows are stored and probed once for each part. The operator does not own the inputs or the table. */
+final class JoinProbe implements Operator {
+    private final JoinSpec join;
+    private final JoinKind kind;
+    private final BatchCursor right;
+    private final JoinTable table;
+    private final ExecutionContext context;
+    private final ExpressionMemory expressions;
+    private final BitSet conditionColumns = new BitSet();
+    private final BitSet rightMatched = new BitSet();
+
+    private final int[] pairLeft = new int[Batch.CAPACITY];
+    private final int[] pairRight = new int[Batch.CAPACITY];
+    private int pairs;
+
+    private BatchCursor left;
+    /** The left rows for the next pass, each with a flag for whether it has matched. Null in the last pass. */
+    private @Nullable RowSpool nextPass;
+    /** The source of {@link #left}, or null in the first pass. */
+    private @Nullable RowSpool currentPass;
+
+    private @Nullable Batch leftBatch;
+    private ColumnVector[] leftKeys = {};
+    private BooleanVector leftMatched = new BooleanVector(0);
+    private int leftRow;
+    /** The right row at which to resume the current left row, or NONE. */
+    private int candidate = JoinTable.NONE;
+    /** The next right row to check when emitting unmatched right rows. */
+    private int unmatchedRight;
+    /** Creates the probe of a loaded table. {@code right} has the rows that did not fit. */
+    JoinProbe(JoinSpec join, Operator left, BatchCursor right, JoinTable table, ExecutionContext context) {
+        this.join = join;
+        this.kind = join.kind();
+        this.left = new BatchCursor(left);
+        this.right = right;
+        this.table = table;
+        this.context = context;
+        CompiledExpr condition = join.condition();
+        this.expressions = new ExpressionMemory(condition == null ? List.of() : List.of(condition), context);
+        if (condition != null) {
+            Exprs.collectColumns(condition.source(), conditionColumns);
+        }
+        this.nextPass = planNextPass();
+    }
+
+    private @Nullable RowSpool planNextPass() {
+        return right.hasRow()
+                ? new RowSpool(
+                        Stream.concat(join.leftTypes().stream(), Stream.of(SqlType.BOOLEAN))
+                                .toList(),
+                        context.memory())
+                : null;
+    }
+
+    @Override
+    public @Nullable Batch next() {
+        if (table.rows().size() == 0 && !kind.emitsUnmatchedLeft()) {
+            return null;
+        }
+        while (true) {
+            context.cancellation().throwIfCancelled();
+            Batch current = leftBatch == null ? nextLeft() : leftBatch;
+            Batch result;
+            if (current != null) {
+                collectPairs(current);
+                result = pairs > 0 ? matchPairs(current) : finish(current);
+            } else {
+                result = nextUnmatchedRight();
+                if (result == null && !startNextPass()) {
+                    return null;
+                }
+            }
+            if (result != null && result.size() > 0) {
+                return result;
+            }
+        }
+    }
+
+    private boolean startNextPass() {
+        if (nextPass == null) {
+            return false;
+        }
+        if (currentPass != null) {
+            currentPass.close();
+        }
+        currentPass = nextPass;
+        left = new BatchCursor(currentPass.scan(context.cancellation()));
+        table.load(right);
+        nextPass = planNextPass();
+        rightMatched.clear();
+        unmatchedRight = 0;
+        return true;
+    }
+
+    private @Nullable Batch nextLeft() {
+        Batch batch = left.next();
+        if (batch == null) {
+            return null;
+        }
+        int flag = join.leftTypes().size();
+        leftMatched = currentPass == null ? new BooleanVector(batch.positions()) : (BooleanVector) batch.column(flag);
+        leftBatch = currentPass == null ? batch : batch.withoutColumn(flag);
+        leftKeys = table.leftKeys(batch);
+        leftRow = 0;
+        return leftBatch;
+    }
+    /** Collects candidate pairs until they fill a batch or the left batch is exhausted. */
+    private void collectPairs(Batch batch) {
+        boolean[] matched = leftMatched.values();
+        boolean needsOneMatch = !kind.outputsRight();
+        pairs = 0;
+        while (leftRow < batch.size() && pairs < Batch.CAPACITY) {
+            int position = batch.position(leftRow);
+            int row = candidate == JoinTable.NONE ? table.first(leftKeys, position) : candidate;
+            if (needsOneMatch && row != JoinTable.NONE && (matched[position] || join.condition() == null)) {
+                matched[position] = true;
+                row = JoinTable.NONE;
+            }
+            for (; row != JoinTable.NONE && pairs < Batch.CAPACITY; row = table.next(row)) {
+                pairLeft[pairs] = position;
+                pairRight[pairs++] = row;
+            }
+            candidate = row;
+            if (row == JoinTable.NONE) {
+                leftRow++;
+            }
+        }
+    }
+    /** Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by {@link #finish}. */
+    private @Nullable Batch matchPairs(Batch current) {
+        ColumnVector[] columns = newColumns();
+        Batch matched = Batch.of(columns, pairs);
+        CompiledExpr condition = join.condition();
+        if (condition != null) {
+            gather(current, matched, true, columns);
+            matched = expressions.filter(matched, condition);
+        }
+        for (int row = 0; row < matched.size(); row++) {
+            int pair = matched.position(row);
+            leftMatched.values()[pairLeft[pair]] = true;
+            if (kind.preservesRight()) {
+                rightMatched.set(pairRight[pair]);
+            }
+        }
+        if (!kind.outputsRight()) {
+            return null;
+        }
+        gather(current, matched, false, columns);
+        return matched;
+    }
+
+    private ColumnVector[] newColumns() {
+        return new ColumnVector[join.leftTypes().size() + join.rightTypes().size()];
+    }
+
+    private void gather(Batch current, Batch selected, boolean usedByCondition, ColumnVector[] columns) {
+        int width = join.leftTypes().size();
+        for (int c = 0; c < columns.length; c++) {
+            if (conditionColumns.get(c) == usedByCondition) {
+                columns[c] = c < width
+                        ? current.column(c).gather(pairLeft, selected)
+                        : table.rows().column(c - width).gather(pairRight, selected);
+            }
+        }
+    }
+    /** Returns the rows that depend on all candidates of a left batch: the results of semi and anti joins, and the unmatched rows of outer joins. */
+    private @Nullable Batch finish(Batch current) {
+        leftBatch = null;
+        boolean[] matched = leftMatched.values();
+        if (nextPass != null) {
+            nextPass.addAll(current.filter(position -> kind.outputsRight() || !matched[position])
+                    .withColumn(leftMatched));
+        }
+        if (kind == JoinKind.SEMI) {
+            return current.filter(position -> matched[position]);
+        }
+        if (nextPass != null || !kind.emitsUnmatchedLeft()) {
+            return null;
+        }
+        Batch unmatched = current.filter(position -> !matched[position]);
+        if (kind.outputsRight()) {
+            for (SqlType type : join.rightTypes()) {
+                unmatched = unmatched.withColumn(nulls(type, current));
+            }
+        }
+        return unmatched;
+    }
+
+    private static ColumnVector nulls(SqlType type, Batch batch) {
+        return ColumnVector.constant(type.representation(), null, batch.positions());
+    }
+
+    private @Nullable Batch nextUnmatchedRight() {
+        Batch rows = table.rows();
+        int count = 0;
+        for (; kind.preservesRight() && count < Batch.CAPACITY && unmatchedRight < rows.size(); unmatchedRight++) {
+            if (!rightMatched.get(unmatchedRight)) {
+                pairRight[count++] = unmatchedRight;
+            }
+        }
+        if (count == 0) {
+            return null;
+        }
+        ColumnVector[] columns = newColumns();
+        Batch batch = Batch.of(columns, count);
+        int width = join.leftTypes().size();
+        Arrays.setAll(
+                columns,
+                c -> c < width
+                        ? nulls(join.leftTypes().get(c), batch)
+                        : rows.column(c - width).gather(pairRight, batch));
+        return batch;
+    }
+
+    @Override
+    public void close() {
+        if (currentPass != null) {
+            currentPass.close();
+        }
+        if (nextPass != null) {
+            nextPass.close();
+        }
+    }
+}

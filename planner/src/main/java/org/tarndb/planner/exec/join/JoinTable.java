@@ -1,0 +1,137 @@
+package org.tarndb.planner.exec.join;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.KeyTable;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.ComparisonType;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
+
+/** As many right rows of a join as fit in memory, indexed by key. Without keys, every row is a candidate for every left row. */
+final class JoinTable {
+    static final int NONE = -1;
+
+    private static final int INITIAL_ROWS = 16;
+    private static final int LINK_BYTES = 4 * Integer.BYTES;
+
+    private final List<CompiledExpr> leftKeys = new ArrayList<>();
+    private final List<CompiledExpr> rightKeys = new ArrayList<>();
+    private final boolean[] nullsMatch;
+    private final ExecutionContext context;
+    private final Reservation memory;
+    private final BatchBuilder rows;
+    private final KeyTable keys;
+    /** The first row for each key number. */
+    private int[] heads = new int[INITIAL_ROWS];
+    /** For each row, the next row with the same key, or NONE. */
+    private int[] links = new int[INITIAL_ROWS];
+
+    JoinTable(JoinSpec join, ExecutionContext context) {
+        this.context = context;
+        this.memory = context.memory().newReservation();
+        this.rows = new BatchBuilder(join.rightTypes());
+        this.keys = new KeyTable(
+                join.keys().stream().map(key -> join.type(key).target()).toList(), memory);
+        this.nullsMatch = new boolean[join.keys().size()];
+        for (HashJoin.Key key : join.keys()) {
+            nullsMatch[leftKeys.size()] = key.nullsMatch();
+            leftKeys.add(compileKey(key.left(), join.leftTypes(), join.type(key)));
+            rightKeys.add(compileKey(key.right(), join.rightTypes(), join.type(key)));
+        }
+    }
+
+    private static CompiledExpr compileKey(int column, List<SqlType> types, ComparisonType type) {
+        return ExprCompiler.compileForComparison(new ColumnRef(column, types.get(column), true), type);
+    }
+    /** Replaces the contents with the next rows of the right input, until it ends or memory is exhausted. */
+    void load(BatchCursor right) {
+        clear();
+        while (!memory.isExhausted() && right.hasRow()) {
+            context.cancellation().throwIfCancelled();
+            Batch batch = right.batch();
+            ColumnVector[] key = rightKeys(batch);
+            int last = batch.position(batch.size() - 1);
+            int position;
+            do {
+                position = right.position();
+                add(batch, key, position);
+                right.advance();
+            } while (position < last && !memory.isExhausted());
+        }
+    }
+
+    private void add(Batch batch, ColumnVector[] key, int position) {
+        int row = rows.size();
+        long before = rows.bytes();
+        rows.add(batch.columns(), position);
+        memory.add(rows.bytes() - before + LINK_BYTES);
+        if (key.length == 0 || isUnmatchable(key, position)) {
+            return;
+        }
+        if (row >= links.length) {
+            links = Arrays.copyOf(links, 2 * row);
+            heads = Arrays.copyOf(heads, 2 * row);
+        }
+        int known = keys.size();
+        int number = keys.add(key, position);
+        links[row] = number == known ? NONE : heads[number];
+        heads[number] = row;
+    }
+
+    Batch rows() {
+        return rows.view();
+    }
+
+    ColumnVector[] leftKeys(Batch left) {
+        return CompiledExpr.evaluateAll(leftKeys, left, context);
+    }
+
+    ColumnVector[] rightKeys(Batch right) {
+        return CompiledExpr.evaluateAll(rightKeys, right, context);
+    }
+    /** Returns whether a key has a NULL that equals nothing. */
+    boolean isUnmatchable(ColumnVector[] key, int position) {
+        for (int i = 0; i < key.length; i++) {
+            if (key[i].isNull(position) && !nullsMatch[i]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    int hash(ColumnVector[] key, int position) {
+        return keys.hash(key, position);
+    }
+    /** Returns the first candidate for a left key, or {@link #NONE}. */
+    int first(ColumnVector[] key, int position) {
+        if (key.length == 0) {
+            return next(NONE);
+        }
+        int number = keys.find(key, position);
+        return number == KeyTable.ABSENT ? NONE : heads[number];
+    }
+    /** Returns the candidate that follows a row, or {@link #NONE}. */
+    int next(int row) {
+        if (nullsMatch.length == 0) {
+            return row + 1 < rows.size() ? row + 1 : NONE;
+        }
+        return links[row];
+    }
+
+    void clear() {
+        rows.clear();
+        keys.clear();
+        heads = new int[INITIAL_ROWS];
+        links = new int[INITIAL_ROWS];
+        memory.release();
+    }
+}

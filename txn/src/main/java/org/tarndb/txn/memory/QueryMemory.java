@@ -1,0 +1,56 @@
+package org.tarndb.txn.memory;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.sort.SortFiles;
+
+/** The memory and temporary files of one statement. A statement that needs little memory never touches shared state. Not thread-safe. */
+public final class QueryMemory implements AutoCloseable {
+    private final SessionMemory session;
+    private final MemoryAccount account;
+    private final long operatorLimitBytes;
+    private SessionMemory.@Nullable Usage usage;
+
+    QueryMemory(SessionMemory session, MemoryAccount account, long operatorLimitBytes) {
+        this.session = session;
+        this.account = account;
+        this.operatorLimitBytes = operatorLimitBytes;
+    }
+    /** Creates an empty reservation for one data structure. */
+    public Reservation newReservation() {
+        return new Reservation(this, account);
+    }
+    /** Returns the size above which a reservation is always exhausted. */
+    public long operatorLimitBytes() {
+        return operatorLimitBytes;
+    }
+    /** Returns the location for the statement's temporary files. */
+    public SortFiles files() {
+        return usage().group;
+    }
+
+    SessionMemory.Usage usage() {
+        if (usage == null) {
+            usage = session.register(this);
+        }
+        return usage;
+    }
+
+    public long usedBytes() {
+        return usage == null ? 0 : usage.bytes;
+    }
+
+    public long peakBytes() {
+        return usage == null ? 0 : usage.peakBytes;
+    }
+    /** Returns the total size of the temporary files written so far. */
+    public long spilledBytes() {
+        return usage == null ? 0 : usage.spilledBytes;
+    }
+    /** Releases all reservations and deletes all files, including those of operators that failed to open. Idempotent. */
+    @Override
+    public void close() {
+        if (usage != null) {
+            usage.release();
+        }
+    }
+}
