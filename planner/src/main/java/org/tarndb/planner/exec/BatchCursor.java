@@ -68,6 +68,11 @@ public final class BatchCursor implements Operator {
     }
 
     @Override
+    public void offerFilter(int column, RuntimeFilter filter) {
+        input.offerFilter(column, filter);
+    }
+
+    @Override
     public void close() {
         input.close();
     }

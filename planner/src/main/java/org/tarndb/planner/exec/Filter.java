@@ -4,6 +4,8 @@ import java.util.List;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that keeps the input rows for which a condition is TRUE. */
@@ -30,9 +32,15 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
     @Override
     public Operator createOperator(ExecutionContext context) {
         ExpressionMemory memory = new ExpressionMemory(List.of(condition), context);
-        return input.open(context).map(batch -> {
+        int maxRows = runsRowByRow(condition, context) ? 1 : Batch.CAPACITY;
+        BatchCursor rows = new BatchCursor(input.open(context));
+        return Operator.of(() -> rows.next(maxRows), rows::close).map(batch -> {
             context.cancellation().throwIfCancelled();
             return memory.filter(batch, condition);
         });
+    }
+    /** Returns whether a condition has side effects, such as taking advisory locks, that must stop at a small LIMIT. */
+    public static boolean runsRowByRow(CompiledExpr condition, ExecutionContext context) {
+        return context.rowGoal() < Batch.CAPACITY && Exprs.isVolatile(condition.source());
     }
 }

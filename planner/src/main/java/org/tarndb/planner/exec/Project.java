@@ -48,15 +48,13 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
     }
 
     private static final class ProjectOperator implements Operator {
-        private final Operator input;
-        private final BatchCursor rows;
+        private final BatchCursor input;
         private final List<CompiledExpr> expressions;
         private final ExecutionContext context;
         private final ExpressionMemory memory;
 
         ProjectOperator(Operator input, List<CompiledExpr> expressions, ExecutionContext context) {
-            this.input = input;
-            this.rows = new BatchCursor(input);
+            this.input = new BatchCursor(input);
             this.expressions = expressions;
             this.context = context;
             this.memory = new ExpressionMemory(expressions, context);
@@ -65,7 +63,7 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         @Override
         public @Nullable Batch next() {
             context.cancellation().throwIfCancelled();
-            Batch batch = rows.next(memory.maxRows());
+            Batch batch = input.next(memory.maxRows());
             return batch == null
                     ? null
                     : memory.track(

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
@@ -16,8 +17,9 @@ public abstract class CompiledExpr {
     static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
 
     private final Expr source;
-    /** Computed on first use. A race only repeats the computation. */
+    // Computed on first use. A race only repeats the computation.
     private @Nullable Boolean largeValues;
+    private @Nullable List<Integer> inputColumns;
 
     CompiledExpr(Expr source) {
         this.source = source;
@@ -62,6 +64,22 @@ public abstract class CompiledExpr {
     /** Evaluates an expression that has no column references. */
     public final @Nullable Object value(EvaluationContext context) {
         return evaluate(ONE_ROW, context).get(0);
+    }
+
+    /** Returns conditions that select the same rows as this one when they are applied in order. */
+    public List<CompiledExpr> conjuncts() {
+        return List.of(this);
+    }
+    /** Returns the indexes of the columns that the expression reads. */
+    public final List<Integer> inputColumns() {
+        List<Integer> known = inputColumns;
+        if (known == null) {
+            BitSet columns = new BitSet();
+            Exprs.collectColumns(source, columns);
+            known = List.copyOf(columns.stream().boxed().toList());
+            inputColumns = known;
+        }
+        return known;
     }
 
     /** Evaluates several expressions for the selected rows. */

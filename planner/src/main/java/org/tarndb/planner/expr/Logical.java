@@ -120,5 +120,10 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
             }
             return remaining.size();
         }
+
+        @Override
+        public List<CompiledExpr> conjuncts() {
+            return shortCircuitValue ? super.conjuncts() : operands;
+        }
     }
 }

@@ -15,7 +15,7 @@ public final class Batch {
     public static final int CAPACITY = 1024;
     /** The estimated heap size at which a batch of wide rows ends early. */
     public static final int MAX_BYTES =
-            (int) Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 512);
+            (int) Math.min(1 << 20, Runtime.getRuntime().maxMemory() / 512);
 
     private final ColumnVector[] columns;
     private final int positions;

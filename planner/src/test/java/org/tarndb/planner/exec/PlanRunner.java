@@ -113,6 +113,6 @@ public final class PlanRunner {
     }
 
     static String text(List<@Nullable Object> row) {
-        return row.toString();
+        return Arrays.deepToString(row.toArray());
     }
 }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public interface RowReader {
     boolean isNull(byte[] row, int column);
 
-    /** Reads a non-null column whose type is represented as a long. */
+    /** Reads a non-null column whose type is represented as a long, or the unscaled value of a fixed-width NUMERIC in the current schema. */
     long getLong(byte[] row, int column);
 
     /** Reads a non-null REAL or DOUBLE PRECISION column. */

@@ -6,6 +6,7 @@ import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -146,6 +147,13 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             if (right != null) {
                 right.close();
                 right = null;
+            }
+        }
+
+        @Override
+        public void offerFilter(int column, RuntimeFilter filter) {
+            if (column < leftColumns) {
+                left.offerFilter(column, filter);
             }
         }
 

@@ -7,6 +7,7 @@ import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.exec.sort.ExternalSort;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.vector.Batch;
@@ -60,6 +61,7 @@ final class JoinOperator implements Operator {
                 : left;
         if (!right.hasRow()) {
             right.close();
+            offerKeyFilter();
             return new JoinProbe(join, probe, right, table, context);
         }
         if (!ordered) {
@@ -70,6 +72,26 @@ final class JoinOperator implements Operator {
         return new ExternalSort(numbered.outputTypes(), SortKey.grouping(List.of(number)), context)
                 .sort(spill(numbered, probe.map(this::addRowNumbers)))
                 .map(batch -> batch.withoutColumn(number));
+    }
+
+    /** Lets the scans below the left input drop the rows that have no match. */
+    private void offerKeyFilter() {
+        if (join.keys().size() == 1 && !join.kind().emitsUnmatchedLeft()) {
+            HashJoin.Key key = join.keys().get(0);
+            if (join.type(key).acceptsUnchanged(join.leftTypes().get(key.left()))) {
+                left.offerFilter(key.left(), table::selectMatches);
+            }
+        }
+    }
+
+    @Override
+    public void offerFilter(int column, RuntimeFilter filter) {
+        int width = join.leftTypes().size();
+        if (column < width && !join.kind().preservesRight()) {
+            left.offerFilter(column, filter);
+        } else if (column >= width && join.kind() == JoinKind.INNER) {
+            right.offerFilter(column - width, filter);
+        }
     }
 
     private Operator spill(JoinSpec spec, Operator probe) {

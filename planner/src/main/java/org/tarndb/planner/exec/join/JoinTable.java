@@ -111,6 +111,13 @@ final class JoinTable {
     int hash(ColumnVector[] key, int position) {
         return keys.hash(key, position);
     }
+
+    /** Returns the rows whose single-column key is in the table. */
+    Batch selectMatches(Batch left, ColumnVector column) {
+        ColumnVector[] key = {column};
+        return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+    }
+
     /** Returns the first candidate for a left key, or {@link #NONE}. */
     int first(ColumnVector[] key, int position) {
         if (key.length == 0) {

@@ -1,10 +1,10 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.Arrays;
 import java.util.List;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.DecimalVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.planner.vector.ObjectVector;
@@ -12,6 +12,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.Representation;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** A decoder for table rows. Not thread-safe. */
 final class RowDecoder implements ScanDecoder {
@@ -24,12 +26,11 @@ final class RowDecoder implements ScanDecoder {
 
     /** Creates a decoder for table columns, numbered as in {@link TableColumns}. */
     RowDecoder(TableDef table, List<Integer> columns) {
-        this(
-                table.layout(),
-                columns.stream().mapToInt(Integer::intValue).toArray(),
-                columns.stream()
-                        .map(column -> TableColumns.type(table, column).representation())
-                        .toArray(Representation[]::new));
+        this(table.layout(), new int[columns.size()], new Representation[columns.size()]);
+        for (int i = 0; i < columns.size(); i++) {
+            this.columns[i] = columns.get(i);
+            representations[i] = TableColumns.type(table, columns.get(i)).representation();
+        }
     }
 
     /** Creates a decoder for columns of an arbitrary row layout. The two arrays are parallel. */
@@ -48,7 +49,12 @@ final class RowDecoder implements ScanDecoder {
 
     @Override
     public boolean needsKeys() {
-        return Arrays.stream(columns).anyMatch(column -> column == TableColumns.KEY);
+        for (int column : columns) {
+            if (column == TableColumns.KEY) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -58,7 +64,12 @@ final class RowDecoder implements ScanDecoder {
 
     @Override
     public ColumnVector newVector(int output, int positions) {
-        return ColumnVector.of(representations[output], positions);
+        SqlType type = columns[output] < 0 ? SqlType.BYTEA : layout.type(columns[output]);
+        // Rows of older schemas may store the column differently.
+        boolean unscaled = type.kind() == TypeKind.DECIMAL && type.width() == Long.BYTES && reader != layout;
+        return unscaled
+                ? new DecimalVector(positions, type.scale())
+                : ColumnVector.of(representations[output], positions);
     }
 
     @Override
@@ -68,8 +79,12 @@ final class RowDecoder implements ScanDecoder {
             copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) destination);
             return;
         }
+        if (destination instanceof DecimalVector decimals) {
+            decodeLongs(column, selected, rows, decimals, decimals.values());
+            return;
+        }
         switch (representations[output]) {
-            case LONG -> decodeLongs(column, selected, rows, (LongVector) destination);
+            case LONG -> decodeLongs(column, selected, rows, destination, ((LongVector) destination).values());
             case DOUBLE -> decodeDoubles(column, selected, rows, (DoubleVector) destination);
             case BOOLEAN -> decodeBooleans(column, selected, rows, (BooleanVector) destination);
             case OBJECT -> decodeObjects(column, selected, rows, (ObjectVector) destination);
@@ -83,8 +98,7 @@ final class RowDecoder implements ScanDecoder {
         }
     }
 
-    private void decodeLongs(int column, Batch selected, byte[][] rows, LongVector destination) {
-        long[] values = destination.values();
+    private void decodeLongs(int column, Batch selected, byte[][] rows, ColumnVector destination, long[] values) {
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (reader.isNull(rows[i], column)) {

@@ -1,43 +1,46 @@
 package org.tarndb.planner.exec.scan;
 
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.ExpressionMemory;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.RowCursor;
 
-/**
- * The operator for table and index scans. It reads key ranges in blocks, decodes the columns that the filter needs, and
- * decodes the other columns only for rows that pass.
+/** The operator for table and index scans. It reads key ranges in blocks and tests one condition at a time, so each column is decoded only for the rows that have passed so far.
  *
- * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE,
- * the first block is no larger than the limit, because reading ahead would cause false conflicts.
- */
+ * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE, the first block is no larger than the limit, because reading ahead would cause false conflicts. */
 final class ScanOperator implements Operator {
     private static final int FIRST_BLOCK = 32;
     private static final int GROWTH = 4;
+    /** The maximum number of rows between checks of a block's size in bytes. */
+    private static final int MAX_STEP = 32;
 
     private final ExecutionContext context;
     private final Iterator<KeyRange> ranges;
     private final Function<KeyRange, RowCursor> cursors;
     private final ScanDecoder decoder;
-    private final @Nullable CompiledExpr filter;
-    private final BitSet filterColumns = new BitSet();
+    private final List<CompiledExpr> conditions;
+    private final List<OfferedFilter> offered = new ArrayList<>();
+    private final ExpressionMemory memory;
     private final int growth;
-    private final boolean needsKeys;
+    private final byte @Nullable [][] stepKeys;
+    private final byte[][] stepRows = new byte[MAX_STEP][];
     /** Empty if the decoder does not need keys. */
-    private byte[][] keys;
+    private byte[][] keys = {};
 
-    private byte[][] rows;
+    private byte[][] rows = {};
+    private int blockRows;
+    private int step = 1;
     private @Nullable RowCursor cursor;
 
     ScanOperator(
@@ -50,18 +53,24 @@ final class ScanOperator implements Operator {
         this.ranges = ranges.iterator();
         this.cursors = cursors;
         this.decoder = decoder;
-        this.filter = filter;
-        boolean avoidReadAhead = context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK;
-        int firstBlock = avoidReadAhead ? Math.max(1, (int) context.rowGoal()) : FIRST_BLOCK;
-        boolean rowByRow = filter != null && Filter.runsRowByRow(filter, context);
-        firstBlock = rowByRow ? 1 : firstBlock;
-        this.growth = rowByRow ? 1 : avoidReadAhead ? 2 : GROWTH;
-        this.needsKeys = decoder.needsKeys();
-        this.keys = new byte[needsKeys ? firstBlock : 0][];
-        this.rows = new byte[firstBlock][];
-        if (filter != null) {
-            Exprs.collectColumns(filter.source(), filterColumns);
+        this.conditions = filter == null ? List.of() : filter.conjuncts();
+        this.memory = new ExpressionMemory(conditions, context);
+        this.stepKeys = decoder.needsKeys() ? new byte[MAX_STEP][] : null;
+        if (filter != null && Filter.runsRowByRow(filter, context)) {
+            this.blockRows = 1;
+            this.growth = 1;
+        } else if (context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK) {
+            this.blockRows = Math.max(1, (int) context.rowGoal());
+            this.growth = 2;
+        } else {
+            this.blockRows = FIRST_BLOCK;
+            this.growth = GROWTH;
         }
+    }
+
+    @Override
+    public void offerFilter(int column, RuntimeFilter filter) {
+        offered.add(new OfferedFilter(column, filter));
     }
 
     @Override
@@ -73,67 +82,106 @@ final class ScanOperator implements Operator {
                 return null;
             }
             Batch batch = decode(count);
-            growBlock();
+            if (count == blockRows) {
+                blockRows = Math.min(blockRows * growth, Batch.CAPACITY);
+            }
             if (batch.size() > 0) {
                 return batch;
             }
         }
     }
-
     /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
     private int read() {
-        while (true) {
+        rows = new byte[blockRows][];
+        keys = stepKeys == null ? keys : new byte[blockRows][];
+        int count = 0;
+        while (count == 0 && (cursor != null || ranges.hasNext())) {
             if (cursor == null) {
-                if (!ranges.hasNext()) {
-                    return 0;
-                }
                 cursor = cursors.apply(ranges.next());
             }
-            int count = cursor.read(needsKeys ? keys : null, rows, rows.length);
-            if (count < rows.length) {
-                cursor = null;
-            }
-            if (count > 0) {
-                return count;
-            }
+            count = readBlock(cursor);
         }
+        return count;
+    }
+
+    private int readBlock(RowCursor source) {
+        int count = 0;
+        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES; ) {
+            int wanted = Math.min(step, blockRows - count);
+            int found = source.read(stepKeys, stepRows, wanted);
+            long stepBytes = append(stepRows, rows, count, found)
+                    + (stepKeys == null ? 0 : append(stepKeys, keys, count, found));
+            count += found;
+            if (found < wanted) {
+                cursor = null;
+                break;
+            }
+            bytes += stepBytes;
+            step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+        }
+        return count;
+    }
+    /** Copies entries into a block and returns their size in bytes. */
+    private static long append(byte[][] entries, byte[][] block, int offset, int count) {
+        System.arraycopy(entries, 0, block, offset, count);
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += entries[i].length;
+        }
+        return bytes;
     }
 
     private Batch decode(int count) {
         decoder.begin(keys, rows, count);
-        ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
-        for (int i = 0; i < columns.length; i++) {
-            columns[i] = decoder.newVector(i, count);
-        }
-        Batch all = Batch.of(columns, count);
-        Batch kept = all;
-        if (filter != null) {
-            decode(all, true, columns);
-            int[] selection = new int[count];
-            kept = all.select(selection, filter.select(all, context, selection));
-        }
-        decode(kept, false, columns);
-        return kept;
-    }
-
-    private void decode(Batch selected, boolean usedByFilter, ColumnVector[] columns) {
-        for (int i = 0; i < columns.length; i++) {
-            if (filterColumns.get(i) == usedByFilter) {
-                decoder.decode(i, selected, keys, rows, columns[i]);
+        Batch batch = Batch.of(new ColumnVector[decoder.columnCount()], count);
+        for (int i = 0; i < conditions.size() && batch.size() > 0; i++) {
+            for (int column : conditions.get(i).inputColumns()) {
+                column(batch, column);
             }
+            batch = memory.filter(batch, conditions.get(i));
         }
+        for (OfferedFilter filter : offered) {
+            batch = filter.apply(batch);
+        }
+        for (int column = 0; column < batch.columnCount() && batch.size() > 0; column++) {
+            column(batch, column);
+        }
+        return batch;
     }
-
-    private void growBlock() {
-        if (rows.length < Batch.CAPACITY) {
-            int size = Math.min(rows.length * growth, Batch.CAPACITY);
-            keys = new byte[needsKeys ? size : 0][];
-            rows = new byte[size][];
+    /** Returns a column, decoding it for the selected rows on first use. */
+    private ColumnVector column(Batch selected, int index) {
+        ColumnVector[] columns = selected.columns();
+        if (columns[index] == null) {
+            columns[index] = decoder.newVector(index, selected.positions());
+            decoder.decode(index, selected, keys, rows, columns[index]);
         }
+        return columns[index];
     }
 
     @Override
     public void close() {
         cursor = null;
+    }
+    /** A runtime filter that pauses while it removes too few rows to repay its cost. */
+    private final class OfferedFilter {
+        private static final int PAUSE_BLOCKS = 16;
+
+        private final int index;
+        private final RuntimeFilter filter;
+        private int pause;
+
+        OfferedFilter(int index, RuntimeFilter filter) {
+            this.index = index;
+            this.filter = filter;
+        }
+
+        Batch apply(Batch batch) {
+            if (batch.size() == 0 || pause-- > 0) {
+                return batch;
+            }
+            Batch kept = filter.apply(batch, column(batch, index));
+            pause = kept.size() > batch.size() / 2 ? PAUSE_BLOCKS : 0;
+            return kept;
+        }
     }
 }
