@@ -16,7 +16,10 @@ final class DatabaseMetrics {
                 "transactions.active", "transactions", "Open transactions", runtime.pipeline::activeTransactionCount);
         metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);
         metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
-        metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes); metrics.counter("spill.written", Metrics.BYTES, "Temporary files of statements", runtime.memory::spilledBytes); metrics.counter("spill.statements", "statements", "Statements that spilled", runtime.memory::spilledStatements); metrics.gauge("memory.history", Metrics.BYTES, "Versions kept for time travel", runtime.memory::historyBytes);
+        metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes);
+        metrics.counter("spill.written", Metrics.BYTES, "Temporary files of statements", runtime.memory::spilledBytes);
+        metrics.counter("spill.statements", "statements", "Statements that spilled", runtime.memory::spilledStatements);
+        metrics.gauge("memory.history", Metrics.BYTES, "Versions kept for time travel", runtime.memory::historyBytes);
         metrics.gauge("memory.limit", Metrics.BYTES, "The memory_limit property", runtime.memory::limitBytes);
         metrics.gauge(
                 "index.builds.active",

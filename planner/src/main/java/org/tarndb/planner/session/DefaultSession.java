@@ -396,7 +396,6 @@ public final class DefaultSession implements Session {
 
     private StatementContext context(Parameters parameters, Cancellation cancellation) {
         return new StatementContext(
-
                 engine.database(), memory, settings.info(), parameters, cancellation, warnings, externalAccess());
     }
 
@@ -420,7 +419,6 @@ public final class DefaultSession implements Session {
 
     SessionIdentity identity() {
         return identity;
-
     }
 
     private DefaultPreparedSql requireOwned(PreparedSql statement) {
