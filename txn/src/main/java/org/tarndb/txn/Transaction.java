@@ -228,7 +228,7 @@ public final class Transaction {
         requireActive();
         LongAdder outcome = context.aborts;
         try {
-            PendingCommit commit = prepare();
+            PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
@@ -256,6 +256,17 @@ public final class Transaction {
             commit.awaitConfirmed(context.env.waits());
         } else {
             commit.awaitConfirmedForReader(context.env.waits());
+        }
+    }
+
+    private @Nullable PendingCommit prepareAndFlush() {
+        boolean changed = hasChanges();
+        try {
+            return prepare();
+        } finally {
+            if (changed) {
+                context.pipeline.flush();
+            }
         }
     }
 

@@ -54,7 +54,7 @@ class DiskUsageTest {
     }
 
     /** Inserts or updates every row, in small transactions. */
-    private void writeAll(Database database, TableDef table) {
+    private void writeAll(Database database, TableDef table, DeterministicScheduler scheduler) {
         for (int from = 0; from < ROWS; from += ROWS_PER_COMMIT) {
             long first = from;
             Transaction transaction = database.begin(IsolationLevel.READ_COMMITTED, false);
@@ -68,9 +68,7 @@ class DiskUsageTest {
                         statement.rows().update(table, key, old, row(table, a));
                     }
                 }
-                return 0;
-            });
-            transaction.commit();
+                return 0; }); transaction.commit(); scheduler.runUntilIdle(); // A commit does not block, and the checkpoint thread needs a turn.
         }
     }
 
@@ -84,10 +82,7 @@ class DiskUsageTest {
             Actor writer = scheduler.actor("writer");
             TableDef table = run(scheduler, writer.call(() -> createTable(database)));
             for (int round = 0; round <= 100; round++) {
-                run(scheduler, writer.call(() -> {
-                    writeAll(database, table);
-                    return 0;
-                }));
+                writeAll(database, table, scheduler);
                 long peak = files.takePeakBytes();
                 assertTrue(peak <= 3 * LIVE_BYTES, "round " + round + ": " + peak + " bytes for " + LIVE_BYTES);
             }

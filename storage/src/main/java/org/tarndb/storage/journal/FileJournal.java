@@ -29,8 +29,7 @@ public final class FileJournal implements Journal {
     private final JournalWorker worker;
     private volatile @Nullable Listener listener;
 
-    @GuardedBy("this")
-    private Threads.@Nullable Handle thread;
+    private volatile Threads.@Nullable Handle thread;
 
     private FileJournal(Env env, String name, JournalWorker worker) {
         this.env = env;
@@ -74,7 +73,7 @@ public final class FileJournal implements Journal {
 
     @Override
     public void flush() {
-        worker.tryWrite(queue, Objects.requireNonNull(listener));
+        if (Objects.requireNonNull(thread).isSuspended()) { queue.wake(); } else { worker.tryWrite(queue, Objects.requireNonNull(listener)); }
     }
 
     @Override
@@ -109,10 +108,7 @@ public final class FileJournal implements Journal {
 
     @Override
     public void close() {
-        Threads.Handle running;
-        synchronized (this) {
-            running = thread;
-        }
+        Threads.Handle running = thread;
         queue.close();
         if (running != null) {
             env.waits().awaitUninterruptibly(running.ended());

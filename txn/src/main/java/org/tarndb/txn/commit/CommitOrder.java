@@ -107,25 +107,30 @@ final class CommitOrder {
     }
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
-    PendingCommit add(Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines) {
+    PendingCommit add(
+            Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines, boolean deferred) {
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
         DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCsn(++lastCsn);
         JournalRecord record = journal != null ? preparation.record() : null;
         PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, deadlines);
         limbo.add(commit);
-        append(commit, record, preparation.durability());
+        append(commit, record, preparation.durability(), deferred);
         tip = version;
         confirmEligible();
         return commit;
     }
 
     /** Appends the record. On failure, removes the commit so that a later durable record cannot confirm it. */
-    private void append(PendingCommit commit, @Nullable JournalRecord record, Durability durability) {
+    private void append(PendingCommit commit, @Nullable JournalRecord record, Durability durability, boolean deferred) {
         boolean appended = false;
         try {
             if (journal != null && record != null) {
-                journal.append(commit.csn(), record, durability);
+                if (deferred) {
+                    journal.appendDeferred(commit.csn(), record, durability);
+                } else {
+                    journal.append(commit.csn(), record, durability);
+                }
             }
             appended = true;
         } finally {

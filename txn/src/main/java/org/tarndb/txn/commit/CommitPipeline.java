@@ -151,7 +151,7 @@ public final class CommitPipeline implements Journal.Listener {
      * Applies a preparation to the tip and adds the commit to the limbo. On return the journal has buffered the record,
      * if any, but it may not be durable yet.
      *
-     * @param transaction the committing transaction, or null
+     * @param transaction the committing transaction, which must then call {@link #flush}, or null
      * @throws TarnException the preparation's error, DEPENDENCY_ROLLED_BACK, DATABASE_READ_ONLY or DATABASE_CLOSED
      */
     public PendingCommit prepare(Preparation preparation, @Nullable ActiveTransaction transaction) {
@@ -162,9 +162,16 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), deadlines);
+            return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), deadlines, transaction != null);
         } finally {
             latch.unlock();
+        }
+    }
+
+    /** Writes the record of a prepared transaction, which should first release its locks. See {@link Journal#flush}. */
+    public void flush() {
+        if (journal != null) {
+            journal.flush();
         }
     }
 

@@ -2,7 +2,9 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -25,6 +27,8 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
+import org.apache.calcite.rel.metadata.MetadataHandler;
+import org.apache.calcite.rel.metadata.MetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexCall;
@@ -55,6 +59,17 @@ public final class Rels {
             RelBuilder.Config.DEFAULT.withSimplify(false).withBloat(-1).withPruneInputOfAggregate(false),
             (RelFactories.FilterFactory) (input, condition, variables) -> filter(input, List.of(condition))));
 
+    /** Calcite asks for all handlers again after each rule match. They are stateless, so they can be shared. */
+    private static final MetadataHandlerProvider METADATA =
+            new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE) {
+                private final Map<Class<?>, Object> handlers = new ConcurrentHashMap<>();
+
+                @Override
+                public <H extends MetadataHandler<?>> H handler(Class<H> type) {
+                    return type.cast(handlers.computeIfAbsent(type, unused -> super.handler(type)));
+                }
+            };
+
     private Rels() {}
 
     /** Creates the environment for the nodes of one statement. */
@@ -63,8 +78,7 @@ public final class Rels {
         // Calcite's default constant folder and metadata provider both generate and compile Java code.
         planner.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
         RelOptCluster cluster = RelOptCluster.create(planner, Rexes.BUILDER);
-        cluster.setMetadataQuerySupplier(
-                () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
+        cluster.setMetadataQuerySupplier(() -> new RelMetadataQuery(METADATA));
         return cluster;
     }
 
