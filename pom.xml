@@ -512,6 +512,10 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <compilerArgs>
+              <!-- Linking string concatenations at run time slows down startup. -->
+              <arg>-XDstringConcat=inline</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -621,7 +625,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:all,-processing,-serial,-try,-options,-classfile</arg>

@@ -68,7 +68,10 @@ class DiskUsageTest {
                         statement.rows().update(table, key, old, row(table, a));
                     }
                 }
-                return 0; }); transaction.commit(); scheduler.runUntilIdle(); // A commit does not block, and the checkpoint thread needs a turn.
+                return 0;
+            });
+            transaction.commit();
+            scheduler.runUntilIdle(); // A commit does not block, and the checkpoint thread needs a turn.
         }
     }
 

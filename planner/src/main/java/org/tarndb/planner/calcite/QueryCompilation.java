@@ -57,6 +57,10 @@ import org.tarndb.txn.view.ReadView;
 
 /** The analysis and optimization of the queries in one statement. Not thread-safe. */
 public final class QueryCompilation implements QueryPlanner {
+    static {
+        CalciteLoader.load();
+    }
+
     private final BindContext context;
     private final PlanContext sources;
     private final RelOptCluster cluster = Rels.newCluster();

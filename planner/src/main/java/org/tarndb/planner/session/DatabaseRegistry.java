@@ -163,6 +163,7 @@ public final class DatabaseRegistry implements SessionFactory {
     private static final class SharedDatabase {
         private final String key;
         private final Opener opener;
+        private final Preloader preloader = new Preloader();
 
         /** Held while the database opens or closes, so that concurrent connects wait for the outcome. */
         private final ReentrantLock lock = new ReentrantLock();
@@ -200,6 +201,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     if (settings.isInMemory() && !parsed.create()) {
                         throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + key + "\" does not exist");
                     }
+                    preloader.start();
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     openedWith = settings;
@@ -252,6 +254,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     }
                 }
             } finally {
+                preloader.close();
                 DATABASES.remove(key, this);
                 lock.unlock();
             }

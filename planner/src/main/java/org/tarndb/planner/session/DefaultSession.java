@@ -117,18 +117,45 @@ public final class DefaultSession implements Session {
         }
         long limitNanos = limitNanos(timeoutNanos);
         if (limitNanos == 0) {
-            return prepare(engine.parse(sql, searchPath(), cancellation), cancellation);
+            return engine.prepare(this, sql, cancellation);
         }
         Cancellation timed = cancellation.newChild();
         try (Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos)) {
-            return prepare(engine.parse(sql, searchPath(), timed), timed);
+            return engine.prepare(this, sql, timed);
+        }
+    }
+
+    /** Prepares a statement with a plan for its own literals. */
+    DefaultPreparedSql prepareCustom(String sql, Cancellation cancellation) {
+        return prepare(engine.parse(sql, searchPath(), cancellation), cancellation);
+    }
+
+    /** Plans a statement. An error does not affect the transaction. */
+    PlannedStatement plan(ParsedStatement parsed, Cancellation cancellation) {
+        StatementContext context = context(new Parameters(0), cancellation);
+        try {
+            return engine.plan(parsed, transaction.view(), context);
+        } finally {
+            context.close();
+        }
+    }
+
+    /** Returns whether a plan is valid for the next statement. */
+    boolean canUse(PlannedStatement planned) {
+        StatementContext context = context(new Parameters(0), Cancellation.never());
+        try {
+            return planned.isValidFor(transaction.view());
+        } catch (TarnException e) {
+            transaction.afterError(e);
+            throw e;
+        } finally {
+            context.close();
         }
     }
 
     DefaultPreparedSql prepare(ParsedStatement parsed, Cancellation cancellation) {
-        StatementContext context = context(new Parameters(0), cancellation);
         try {
-            return new DefaultPreparedSql(this, parsed, engine.plan(parsed, transaction.view(), context));
+            return new DefaultPreparedSql(this, parsed, plan(parsed, cancellation));
         } catch (TarnException e) {
             transaction.afterError(e);
             return new DefaultPreparedSql(
@@ -140,8 +167,6 @@ public final class DefaultSession implements Session {
                             transaction.view(),
                             List.of(),
                             RequiredPrivileges.NONE));
-        } finally {
-            context.close();
         }
     }
 
@@ -156,6 +181,11 @@ public final class DefaultSession implements Session {
         cancellation.throwIfCancelled();
         if (statement instanceof PreparedScript script) {
             return executeScript(script, parameters, timeoutNanos, cancellation);
+        }
+        if (statement instanceof GenericPlans.Instance instance) {
+            return instance.isValidFor(this)
+                    ? execute(instance.generic(), instance.literals(), timeoutNanos, cancellation)
+                    : execute(prepareCustom(instance.sql(), cancellation), parameters, timeoutNanos, cancellation);
         }
         DefaultPreparedSql prepared = requireOwned(statement);
         long thresholdNanos = settings.slowStatementNanos();

@@ -44,6 +44,11 @@ final class ParsedStatement {
         return parameterTypes;
     }
 
+    /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
+    ParsedStatement withSql(String text) {
+        return new ParsedStatement(text, path, statement, parameterTypes);
+    }
+
     String sql() {
         return sql;
     }

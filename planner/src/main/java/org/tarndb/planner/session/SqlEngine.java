@@ -9,6 +9,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.security.ErrorRedaction;
@@ -36,6 +37,7 @@ public final class SqlEngine implements AutoCloseable {
     private final StatementPlanner planner;
     private final TableChecks.Cache checks = new TableChecks.Cache();
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
+    private final GenericPlans genericPlans = new GenericPlans();
     private final StatementTimer timer;
     private final LongAdder planHits = new LongAdder();
     private final LongAdder planMisses = new LongAdder();
@@ -104,6 +106,18 @@ public final class SqlEngine implements AutoCloseable {
 
     private TarnException databaseClosed() {
         return new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + database.name() + "\" is closed");
+    }
+
+    /** Prepares a statement, reusing the plan for its text or its shape if there is one. */
+    PreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
+        ParsedStatement cached = cache.get(session.searchPath(), sql, List.of());
+        return cached != null
+                ? session.prepare(cached, cancellation)
+                : genericPlans.prepare(session, sql, cancellation);
+    }
+
+    void countPlanHit() {
+        planHits.increment();
     }
 
     /** Returns the cache entry for a statement, parsing it on a miss. */

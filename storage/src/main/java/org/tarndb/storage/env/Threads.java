@@ -15,8 +15,10 @@ public interface Threads {
         /** Returns a signal that is set when the task returns or throws. */
         Signal ended();
 
-/** Returns whether a simulation has suspended the thread. Other threads must not do its work meanwhile. */
-default boolean isSuspended() { return false; }
+        /** Returns whether a simulation has suspended the thread. Other threads must not do its work meanwhile. */
+        default boolean isSuspended() {
+            return false;
+        }
     }
 
     /** Returns a factory for daemon threads, so that an open database does not keep the JVM alive. */

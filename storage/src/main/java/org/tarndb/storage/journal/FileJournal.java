@@ -1,6 +1,5 @@
 package org.tarndb.storage.journal;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -73,7 +72,11 @@ public final class FileJournal implements Journal {
 
     @Override
     public void flush() {
-        if (Objects.requireNonNull(thread).isSuspended()) { queue.wake(); } else { worker.tryWrite(queue, Objects.requireNonNull(listener)); }
+        if (Objects.requireNonNull(thread).isSuspended()) {
+            queue.wake();
+        } else {
+            worker.tryWrite(queue, Objects.requireNonNull(listener));
+        }
     }
 
     @Override

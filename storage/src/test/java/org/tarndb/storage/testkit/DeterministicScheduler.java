@@ -112,7 +112,17 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         if (heldFromStart.test(name)) {
             actor.hold();
         }
-        return new Handle() { @Override public Signal ended() { return actor.ended(); } @Override public boolean isSuspended() { return actor.isHeld(); } };
+        return new Handle() {
+            @Override
+            public Signal ended() {
+                return actor.ended();
+            }
+
+            @Override
+            public boolean isSuspended() {
+                return actor.isHeld();
+            }
+        };
     }
 
     private Actor add(String name, boolean background) {

@@ -1,0 +1,187 @@
+-- Statements that differ only in literals. From the fourth of each shape on, they may share a generic plan.
+CREATE TABLE t (id int PRIMARY KEY, n numeric(6, 2), r real, s varchar(5), c char(3), d date);
+
+INSERT INTO t VALUES (1, 1.50, 0.1, 'a', 'a', '2020-01-01'), (2, 2.25, 0.5, 'b ', 'b', '2020-01-02'), (3, 3, 3, 'it''s', 'c', '2999-01-01');
+--> COUNT 3
+
+SELECT id + 1 FROM t WHERE id = 2;
+--> 3
+
+SELECT id + 2 FROM t WHERE id = 2;
+--> 4
+
+SELECT id + 3 FROM t WHERE id = 2;
+--> 5
+
+SELECT id + 4 FROM t WHERE id = 2;
+--> 6
+
+SELECT id + 2147483647 FROM t WHERE id = 2;
+--> ERROR 22003
+
+SELECT id + 2147483648 FROM t WHERE id = 2;
+--> 2147483650
+
+SELECT id + 5000000000 FROM t WHERE id = 2;
+--> 5000000002
+
+SELECT n * 1.5 FROM t WHERE n >= 1.5 ORDER BY id;
+--> 2.250
+--> 3.375
+--> 4.500
+
+SELECT n * 2.5 FROM t WHERE n >= 2.5 ORDER BY id;
+--> 7.500
+
+SELECT n * 0.25 FROM t WHERE n >= 0.25 ORDER BY id;
+--> 0.3750
+--> 0.5625
+--> 0.7500
+
+SELECT n * 2.250 FROM t WHERE n >= 2.250 ORDER BY id;
+--> 5.06250
+--> 6.75000
+
+SELECT n * 2.251 FROM t WHERE n >= 2.251 ORDER BY id;
+--> 6.75300
+
+SELECT id FROM t WHERE r IN (0.2, 0.5) ORDER BY id;
+--> 2
+
+SELECT id FROM t WHERE r IN (0.3, 0.5) ORDER BY id;
+--> 2
+
+SELECT id FROM t WHERE r IN (0.4, 0.5) ORDER BY id;
+--> 2
+
+SELECT id FROM t WHERE r IN (0.1, 0.5) ORDER BY id;
+--> 1
+--> 2
+
+SELECT id FROM t WHERE s = 'x';
+
+SELECT id FROM t WHERE s = 'y';
+
+SELECT id FROM t WHERE s = 'z';
+
+SELECT id FROM t WHERE s = 'b';
+
+SELECT id FROM t WHERE s = 'b ';
+--> 2
+
+SELECT id FROM t WHERE s = 'it''s';
+--> 3
+
+SELECT id FROM t WHERE s = 'too long';
+
+SELECT id FROM t WHERE c = 'x';
+
+SELECT id FROM t WHERE c = 'y';
+
+SELECT id FROM t WHERE c = 'z';
+
+SELECT id FROM t WHERE c = 'b  ';
+--> 2
+
+SELECT id FROM t WHERE id = '1';
+--> 1
+
+SELECT id FROM t WHERE id = '2';
+--> 2
+
+SELECT id FROM t WHERE id = '3';
+--> 3
+
+SELECT id FROM t WHERE id = '99999999999';
+--> ERROR 22003
+
+SELECT id FROM t WHERE id = 'x';
+--> ERROR 22P02
+
+SELECT id FROM t WHERE d > '2001-01-01' ORDER BY id;
+--> 1
+--> 2
+--> 3
+
+SELECT id FROM t WHERE d > '2002-01-01' ORDER BY id;
+--> 1
+--> 2
+--> 3
+
+SELECT id FROM t WHERE d > '2003-01-01' ORDER BY id;
+--> 1
+--> 2
+--> 3
+
+SELECT id FROM t WHERE d > '2020-01-01' ORDER BY id;
+--> 2
+--> 3
+
+SELECT id FROM t WHERE d > 'today' ORDER BY id;
+--> 3
+
+SELECT id FROM t WHERE d > '2020-02-30' ORDER BY id;
+--> ERROR 22008
+
+SELECT id + 2 AS x FROM t WHERE id = 1 GROUP BY ROLLUP (id, id + 1) ORDER BY x;
+--> 3
+--> 3
+--> NULL
+
+SELECT id + 3 AS x FROM t WHERE id = 1 GROUP BY ROLLUP (id, id + 1) ORDER BY x;
+--> 4
+--> 4
+--> NULL
+
+SELECT id + 4 AS x FROM t WHERE id = 1 GROUP BY ROLLUP (id, id + 1) ORDER BY x;
+--> 5
+--> 5
+--> NULL
+
+SELECT id + 5 AS x FROM t WHERE id = 1 GROUP BY ROLLUP (id, id + 1) ORDER BY x;
+--> 6
+--> 6
+--> NULL
+
+SELECT id + 1 AS x FROM t WHERE id = 1 GROUP BY ROLLUP (id, id + 1) ORDER BY x;
+--> 2
+--> NULL
+--> NULL
+
+SELECT count(*) FROM t a WHERE EXISTS (SELECT FROM t b WHERE b.id = a.id - 5);
+--> 0
+
+SELECT count(*) FROM t a WHERE EXISTS (SELECT FROM t b WHERE b.id = a.id - 4);
+--> 0
+
+SELECT count(*) FROM t a WHERE EXISTS (SELECT FROM t b WHERE b.id = a.id - 3);
+--> 0
+
+SELECT count(*) FROM t a WHERE EXISTS (SELECT FROM t b WHERE b.id = a.id - 2);
+--> 1
+
+SELECT count(*) FROM t a WHERE EXISTS (SELECT FROM t b WHERE b.id = a.id - 1);
+--> 2
+
+UPDATE t SET s = 'p' WHERE id = 1 RETURNING s;
+--> p
+
+UPDATE t SET s = 'q' WHERE id = 1 RETURNING s;
+--> q
+
+UPDATE t SET s = 'r' WHERE id = 1 RETURNING s;
+--> r
+
+UPDATE t SET s = 's' WHERE id = 1 RETURNING s;
+--> s
+
+UPDATE t SET s = 'too long' WHERE id = 1 RETURNING s;
+--> ERROR 22001
+
+ALTER TABLE t ALTER s TYPE int USING 0;
+
+UPDATE t SET s = 't' WHERE id = 1 RETURNING s;
+--> ERROR 22P02
+
+UPDATE t SET s = '7' WHERE id = 1 RETURNING s;
+--> 7

@@ -1,0 +1,142 @@
+package org.tarndb.parser;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.grammar.TarnLexer;
+import org.tarndb.parser.grammar.Tokenizer;
+
+/**
+ * A statement in which parameters replace the literal operands of comparisons and arithmetic. Finding it needs only the
+ * lexer. Literals that may have a syntactic meaning, such as column positions and type modifiers, stay in the text.
+ *
+ * @param text the statement with {@code $1}, {@code $2} and so on, which is not necessarily valid
+ * @param values the value of each parameter: an Integer, a Long, a BigDecimal or a String
+ */
+public record StatementShape(String text, List<Object> values) {
+    private static final int MAX_LENGTH = 4096;
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+    private static final Set<Integer> STATEMENTS =
+            Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.UPDATE, TarnLexer.DELETE);
+
+    /** Returns the shape of a query, UPDATE or DELETE, or null if it has parameters or no replaceable literal. */
+    public static @Nullable StatementShape of(String sql) {
+        return sql.length() > MAX_LENGTH ? null : new Scanner().scan(Tokenizer.lexer(sql));
+    }
+
+    private static final class Scanner {
+        private final StringBuilder text = new StringBuilder();
+        private final List<Object> values = new ArrayList<>();
+        private int previous = Token.INVALID_TYPE;
+        private int depth;
+        /** The parenthesis depth of the outermost open GROUP BY, ORDER BY or PARTITION BY, or -1. */
+        private int byDepth = -1;
+
+        private boolean inList;
+
+        @Nullable
+        StatementShape scan(TarnLexer lexer) {
+            for (Token token = lexer.nextToken(); token.getType() != Token.EOF; token = lexer.nextToken()) {
+                if (token.getChannel() != Token.DEFAULT_CHANNEL) {
+                    text.append(token.getText());
+                } else if (preventsSharing(token.getType())) {
+                    return null;
+                } else {
+                    append(token);
+                    track(token.getType());
+                }
+            }
+            return values.isEmpty() ? null : new StatementShape(text.toString(), values);
+        }
+
+        /** Grouping and sorting expressions match select list items by equality, which depends on their literals. */
+        private boolean preventsSharing(int type) {
+            if (previous == Token.INVALID_TYPE) {
+                return !STATEMENTS.contains(type);
+            }
+            return switch (type) {
+                case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> true;
+                case TarnLexer.ON -> previous == TarnLexer.DISTINCT;
+                case TarnLexer.EXACT_NUMBER, TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING ->
+                    byDepth >= 0;
+                default -> false;
+            };
+        }
+
+        private void append(Token token) {
+            Object value = isOperand() ? valueOf(token) : null;
+            if (value == null) {
+                text.append(token.getText());
+            } else {
+                values.add(value);
+                text.append(" $").append(values.size()).append(' ');
+            }
+        }
+
+        private boolean isOperand() {
+            return switch (previous) {
+                case TarnLexer.EQUAL,
+                        TarnLexer.NOT_EQUAL,
+                        TarnLexer.LESS,
+                        TarnLexer.LESS_OR_EQUAL,
+                        TarnLexer.GREATER,
+                        TarnLexer.GREATER_OR_EQUAL,
+                        TarnLexer.BETWEEN,
+                        TarnLexer.AND,
+                        TarnLexer.PLUS,
+                        TarnLexer.MINUS,
+                        TarnLexer.STAR -> true;
+                default -> inList;
+            };
+        }
+
+        private void track(int type) {
+            depth += type == TarnLexer.LPAREN ? 1 : type == TarnLexer.RPAREN ? -1 : 0;
+            boolean nextClause = previous != TarnLexer.DOT
+                    && (type == TarnLexer.HAVING
+                            || type == TarnLexer.LIMIT
+                            || type == TarnLexer.OFFSET
+                            || type == TarnLexer.FETCH);
+            if (depth < byDepth || (depth == byDepth && nextClause)) {
+                byDepth = -1;
+            } else if (type == TarnLexer.BY && byDepth < 0) {
+                byDepth = depth;
+            }
+            inList = switch (type) {
+                case TarnLexer.LPAREN -> previous == TarnLexer.IN;
+                case TarnLexer.COMMA, TarnLexer.EXACT_NUMBER, TarnLexer.STRING -> inList;
+                default -> false;
+            };
+            previous = type;
+        }
+
+        /** Returns the value of a literal in plain notation, or null. */
+        private static @Nullable Object valueOf(Token token) {
+            String text = token.getText();
+            if (token.getType() == TarnLexer.STRING
+                    && text.startsWith("'")
+                    && text.indexOf('\'', 1) == text.length() - 1) {
+                return text.codePoints().allMatch(c -> c != 0 && Character.getType(c) != Character.SURROGATE)
+                        ? text.substring(1, text.length() - 1)
+                        : null;
+            }
+            if (token.getType() != TarnLexer.EXACT_NUMBER
+                    || !NUMBER.matcher(text).matches()) {
+                return null;
+            }
+            if (text.contains(".")) {
+                return new BigDecimal(text);
+            }
+            long value = Long.parseLong(text);
+            if (value <= Integer.MAX_VALUE) {
+                return (int) value;
+            }
+            // After a minus sign, this value is an integer rather than a bigint.
+            return -value == Integer.MIN_VALUE ? null : value;
+        }
+    }
+}

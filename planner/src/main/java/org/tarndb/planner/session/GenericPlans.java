@@ -1,0 +1,218 @@
+package org.tarndb.planner.session;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.StatementShape;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.IndexOnlyScan;
+import org.tarndb.planner.exec.scan.IndexScan;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * Plans that are shared by statements that differ only in their literals. Thread-safe.
+ *
+ * <p>The first statements of a {@link StatementShape} get custom plans for their own literals. If the generic plan, which
+ * takes the literals as parameters, has the same operators as those plans, later statements skip parsing and planning.
+ */
+final class GenericPlans {
+    private static final int CAPACITY = 512;
+    private static final int REQUIRED_MATCHES = 2;
+    /** The number of statements to skip before a rejected generic plan is considered again. */
+    private static final int RETRY_INTERVAL = 100;
+    /** A longer full scan costs more than planning, and other literals might avoid it. */
+    private static final long MAX_SCANNED_ROWS = 10_000;
+
+    private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
+
+    /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
+    private record Candidate(
+            @Nullable ParsedStatement parsed, @Nullable PlannedStatement planned, int matches) {}
+
+    /** A statement without parameters that executes a generic plan with its own literals. */
+    record Instance(DefaultPreparedSql generic, Parameters literals) implements PreparedSql {
+        /** Returns false if the statement must be prepared again from its text. */
+        boolean isValidFor(DefaultSession session) {
+            return generic.parsed().path().equals(session.searchPath()) && session.canUse(generic.planned());
+        }
+
+        @Override
+        public String sql() {
+            return generic.sql();
+        }
+
+        @Override
+        public StatementKind kind() {
+            return generic.kind();
+        }
+
+        @Override
+        public List<ResultColumn> columns() {
+            return generic.columns();
+        }
+
+        @Override
+        public List<SqlType> parameterTypes() {
+            return List.of();
+        }
+
+        @Override
+        public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+            return generic.withReturning(chooser);
+        }
+    }
+
+    private final Cache<Key, Candidate> candidates =
+            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
+
+    /** Prepares a statement whose text is not in the plan cache. */
+    PreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
+        StatementShape shape = StatementShape.of(sql);
+        if (shape == null) {
+            return session.prepareCustom(sql, cancellation);
+        }
+        Key key = new Key(
+                session.searchPath(),
+                shape.text(),
+                shape.values().stream().map(GenericPlans::typeOf).toList());
+        Candidate candidate = candidates.getIfPresent(key);
+        Instance instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
+        if (instance != null) {
+            session.engine().countPlanHit();
+            return instance;
+        }
+        DefaultPreparedSql custom = session.prepareCustom(sql, cancellation);
+        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, cancellation));
+        return custom;
+    }
+
+    private static Candidate skipping(int statements) {
+        return new Candidate(null, null, -statements);
+    }
+
+    /** Returns the type of a number, or null for a string, whose type depends on its context. */
+    private static @Nullable SqlType typeOf(Object value) {
+        if (value instanceof String) {
+            return null;
+        }
+        return value instanceof Integer ? SqlType.INTEGER : value instanceof Long ? SqlType.BIGINT : SqlType.NUMERIC;
+    }
+
+    private static @Nullable Instance instantiate(
+            Candidate candidate, DefaultSession session, String sql, List<Object> values) {
+        ParsedStatement parsed = candidate.parsed();
+        PlannedStatement planned = candidate.planned();
+        if (parsed == null || planned == null || candidate.matches() < REQUIRED_MATCHES || !session.canUse(planned)) {
+            return null;
+        }
+        Parameters literals = new Parameters(values.size());
+        for (int i = 0; i < values.size(); i++) {
+            SqlType type = planned.plan().parameterTypes().get(i);
+            Object value = convert(values.get(i), type);
+            if (value == null) {
+                return null;
+            }
+            literals.set(i, type, value);
+        }
+        return new Instance(new DefaultPreparedSql(session, parsed.withSql(sql), planned), literals);
+    }
+
+    /** Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}. */
+    private static @Nullable Object convert(Object literal, SqlType type) {
+        if (!(literal instanceof String text)) {
+            return literal instanceof Integer number ? (Object) number.longValue() : literal;
+        }
+        try {
+            return switch (type.kind()) {
+                case VARCHAR, UUID, ENUM, DATE, TIMESTAMP -> Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                default -> null;
+            };
+        } catch (TarnException e) {
+            return null;
+        }
+    }
+
+    private static Candidate evaluate(
+            Candidate candidate, Key key, DefaultPreparedSql custom, Cancellation cancellation) {
+        if (candidate.matches() < 0) {
+            return skipping(-candidate.matches() - 1);
+        }
+        if (!isShareable(custom.planned())) {
+            return skipping(RETRY_INTERVAL);
+        }
+        SqlEngine engine = custom.session().engine();
+        try {
+            ParsedStatement parsed =
+                    engine.withParameterTypes(engine.parse(key.text(), key.path(), cancellation), key.types());
+            PlannedStatement planned = custom.session().plan(parsed, cancellation);
+            StatementPlan plan = planned.plan();
+            boolean same = plan.parameterTypes().size() == key.types().size()
+                    && describe(plan).equals(describe(custom.planned().plan()));
+            return same
+                    ? new Candidate(
+                            parsed,
+                            planned,
+                            planned == candidate.planned() ? Math.min(candidate.matches() + 1, REQUIRED_MATCHES) : 1)
+                    : skipping(RETRY_INTERVAL);
+        } catch (TarnException e) {
+            // The statement needs some of its literals.
+            return skipping(RETRY_INTERVAL);
+        }
+    }
+
+    /** Whether a partial or expression index is usable depends on the literals. */
+    private static boolean isShareable(PlannedStatement planned) {
+        return planned.asOfNodes().isEmpty()
+                && planned.snapshotSources().isEmpty()
+                && planned.sizes().stream()
+                        .allMatch(size -> size.table().indexes().stream()
+                                        .allMatch(index -> index.shape().predicate() == null
+                                                && index.columns().stream()
+                                                        .allMatch(column -> column.expression() == null))
+                                && (size.rows() <= MAX_SCANNED_ROWS
+                                        || nodes(planned.plan().operators())
+                                                .noneMatch(node -> node instanceof TableScan scan
+                                                        && scan.table() == size.table()
+                                                        && scan.bounds().isAll())));
+    }
+
+    /** Returns the properties that the generic plan must have in common with a custom plan. */
+    private static List<Object> describe(StatementPlan plan) {
+        List<Object> properties = new ArrayList<>();
+        plan.columns().forEach(column -> properties.add(column.type()));
+        nodes(plan.operators()).forEach(node -> properties.add(accessPath(node)));
+        return properties;
+    }
+
+    private static Object accessPath(Plan node) {
+        if (node instanceof TableScan scan) {
+            return List.of(scan.table().id(), scan.bounds().isAll());
+        }
+        if (node instanceof IndexScan scan) {
+            return scan.index().id();
+        }
+        return node instanceof IndexOnlyScan scan ? scan.index().id() : node.getClass();
+    }
+
+    private static Stream<Plan> nodes(@Nullable Plan root) {
+        return root == null
+                ? Stream.empty()
+                : Stream.concat(Stream.of(root), root.inputs().stream().flatMap(GenericPlans::nodes));
+    }
+}
