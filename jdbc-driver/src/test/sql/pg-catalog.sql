@@ -86,6 +86,13 @@ SELECT objid::regclass, refobjid::regclass, refobjsubid, deptype FROM pg_depend 
 --> orders_id_seq|orders|1|i
 
 -- Indexes and constraints
+SELECT constraint_name, table_name, column_name FROM information_schema.constraint_column_usage WHERE table_schema = 'public' AND constraint_name !~ 'not_null';
+--> customer_email_key|customer|email
+--> customer_pkey|customer|id
+--> orders_customer_id_fkey|customer|id
+--> orders_pkey|orders|id
+--> orders_pkey|orders|line
+--> orders_quantity_check|orders|quantity
 SELECT * FROM pg_indexes WHERE schemaname = 'public';
 --> public|customer|customer_email_key|NULL|CREATE UNIQUE INDEX customer_email_key ON public.customer USING btree (email)
 --> public|customer|customer_lower|NULL|CREATE UNIQUE INDEX customer_lower ON public.customer USING btree (lower(email))
@@ -147,6 +154,13 @@ SELECT has_table_privilege('catalog_reader', 'customer', 'DELETE, insert'), has_
 SELECT has_table_privilege('customer', 'USAGE');
 --> ERROR 22023
 SET ROLE catalog_reader;
+SELECT grantee, table_name, privilege_type, is_grantable FROM information_schema.table_privileges WHERE table_schema = 'public';
+--> PUBLIC|names|SELECT|NO
+--> catalog_reader|customer|INSERT|NO
+--> catalog_reader|customer|SELECT|NO
+SELECT table_name, privilege_type FROM information_schema.role_table_grants;
+--> customer|INSERT
+--> customer|SELECT
 SELECT has_schema_privilege('public', 'USAGE'), has_schema_privilege('app', 'USAGE'), has_database_privilege(current_database(), 'TEMP');
 --> true|false|true
 SELECT last_value FROM pg_sequences WHERE sequencename = 'ticket';

@@ -194,7 +194,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     public ResultSet getTablePrivileges(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String tablePattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.TABLE_PRIVILEGES);
+        return result(session -> MetadataRows.tablePrivileges(session, catalog, schemaPattern, tablePattern));
     }
 
     @Override

@@ -149,6 +149,24 @@ public final class MetadataRows {
         return toRows(MetadataColumns.PRIMARY_KEYS, rows, "TABLE_SCHEM", "COLUMN_NAME");
     }
 
+    public static Rows tablePrivileges(
+            Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        for (TableInfo table : findByPattern(session, catalog, schemaPattern, pattern, false)) {
+            for (TableInfo.Grant grant : table.grants()) {
+                rows.add(row(
+                        TableInfo.CATALOG,
+                        table.schema(),
+                        table.name(),
+                        grant.grantor(),
+                        grant.grantee(),
+                        grant.privilege(),
+                        grant.grantable() ? "YES" : "NO"));
+            }
+        }
+        return toRows(MetadataColumns.TABLE_PRIVILEGES, rows, "TABLE_SCHEM", "TABLE_NAME", "PRIVILEGE");
+    }
+
     /** Lists indexes. The cardinality is the table's row count, an upper bound on the number of distinct keys. */
     public static Rows indexInfo(
             Session session,

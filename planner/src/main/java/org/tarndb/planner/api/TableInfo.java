@@ -22,12 +22,18 @@ public record TableInfo(
         List<Column> columns,
         List<Index> indexes,
         List<ForeignKey> foreignKeys,
+        List<Grant> grants,
         LongSupplier rowCount) {
     /** The name of the only catalog in a database. */
     public static final String CATALOG = Catalog.SQL_NAME;
 
     /** The schema that contains the system views. */
     public static final String SYSTEM_SCHEMA = Catalog.INFORMATION_SCHEMA;
+
+    /** A privilege of a user, or of {@link #PUBLIC}. */
+    public record Grant(String grantor, String grantee, String privilege, boolean grantable) {
+        public static final String PUBLIC = "PUBLIC";
+    }
 
     /** A column and the SQL text of its default, if any. */
     public record Column(

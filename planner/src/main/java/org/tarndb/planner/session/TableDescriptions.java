@@ -10,6 +10,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -32,8 +33,10 @@ final class TableDescriptions {
                 .map(column ->
                         describeColumn(column, view.catalog().comment(ObjectAddress.column(object, column.name()))))
                 .toList();
+        List<TableInfo.Grant> grants = InformationSchema.grants(view.catalog(), object);
         if (!(object instanceof TableDef table)) {
-            return new TableInfo(name.schema(), name.name(), type, comment, columns, List.of(), List.of(), () -> 0);
+            return new TableInfo(
+                    name.schema(), name.name(), type, comment, columns, List.of(), List.of(), grants, () -> 0);
         }
         List<TableInfo.Index> indexes = new ArrayList<>();
         if (table.hasPrimaryKey()) {
@@ -51,6 +54,7 @@ final class TableDescriptions {
                         .filter(ForeignKeyDef::isActive)
                         .map(key -> describeForeignKey(view.catalog(), table, key))
                         .toList(),
+                grants,
                 () -> view.table(table).count());
     }
 
@@ -70,8 +74,8 @@ final class TableDescriptions {
                             .map(column -> new TableInfo.Column(
                                     column.name(), column.type(), column.nullable(), null, false, false, null))
                             .toList();
-            views.add(
-                    new TableInfo(TableInfo.SYSTEM_SCHEMA, name, "VIEW", null, columns, List.of(), List.of(), () -> 0));
+            views.add(new TableInfo(
+                    TableInfo.SYSTEM_SCHEMA, name, "VIEW", null, columns, List.of(), List.of(), List.of(), () -> 0));
         }
         return views;
     }

@@ -9,6 +9,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
+import org.tarndb.planner.catalog.PgConstraint;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -56,6 +58,13 @@ final class ConstraintViews {
                         text("match_option"),
                         text("update_rule"),
                         text("delete_rule")),
+                view(
+                        "constraint_column_usage",
+                        ConstraintViews::constraintColumnUsage,
+                        text("table_catalog"),
+                        text("table_schema"),
+                        text("table_name"),
+                        text("column_name")),
                 view("check_constraints", ConstraintViews::checkConstraints, text("check_clause")));
     }
 
@@ -184,6 +193,28 @@ final class ConstraintViews {
                     "NONE",
                     key.onUpdate().sql(),
                     key.onDelete().sql()));
+        }
+    }
+
+    /** Appends the columns that each constraint uses. For a foreign key, these are the referenced columns. */
+    private static void constraintColumnUsage(TableDef table, ExecutionContext context, List<@Nullable Object[]> rows) {
+        PgObjects objects =
+                context.session().services().catalog().describe(context.view().catalog());
+        for (PgConstraint constraint : objects.constraints()
+                .filter(candidate -> candidate.table().id() == table.id())
+                .toList()) {
+            TableDef used =
+                    constraint.index() == null ? table : constraint.index().table();
+            for (int ordinal : constraint.index() == null ? constraint.columns() : constraint.indexColumns()) {
+                rows.add(row(
+                        context,
+                        table,
+                        constraint.name(),
+                        context.session().catalog(),
+                        used.name().schema(),
+                        used.name().name(),
+                        used.columns().get(ordinal).name()));
+            }
         }
     }
 

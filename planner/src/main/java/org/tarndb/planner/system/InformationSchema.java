@@ -8,16 +8,21 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -25,11 +30,14 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Interval;
@@ -65,6 +73,8 @@ public final class InformationSchema {
         addColumnsView();
         addViewsView();
         addSequencesView();
+        addPrivilegesView("table_privileges", true);
+        addPrivilegesView("role_table_grants", false);
         ConstraintViews.all().forEach(view -> tables.put(view.name(), view));
         addIndexesView();
         addIndexColumnsView();
@@ -194,6 +204,53 @@ public final class InformationSchema {
                         row(database(context), view.name().schema(), view.name().name(), view.sql(), "NONE", NO, NO));
             }
         });
+    }
+
+    private void addPrivilegesView(String name, boolean includesPublic) {
+        List<Column> columns = List.of(
+                text("grantor"),
+                text("grantee"),
+                text("table_catalog"),
+                text("table_schema"),
+                text("table_name"),
+                text("privilege_type"),
+                text("is_grantable"));
+        add(name, columns, (context, rows) -> {
+            Set<String> users = new HashSet<>(Set.of(context.session().user()));
+            if (includesPublic) {
+                users.add(TableInfo.Grant.PUBLIC);
+            }
+            for (SchemaObject table : objects(context, SchemaObject.class)) {
+                for (TableInfo.Grant grant : grants(catalog(context), table)) {
+                    if (authorizer(context).isAdministrator()
+                            || users.contains(grant.grantor())
+                            || users.contains(grant.grantee())) {
+                        rows.add(row(
+                                grant.grantor(),
+                                grant.grantee(),
+                                database(context),
+                                table.name().schema(),
+                                table.name().name(),
+                                grant.privilege(),
+                                yesNo(grant.grantable())));
+                    }
+                }
+            }
+        });
+    }
+
+    /** Returns the privileges on a table or view, without MAINTAIN, which PostgreSQL's views also omit. */
+    public static List<TableInfo.Grant> grants(Catalog catalog, SchemaObject object) {
+        AccessControl access = catalog.access();
+        Acl acl = access.acl(ObjectAddress.of(object));
+        return acl.entries().stream()
+                .filter(entry -> object.kind() != ObjectKind.SEQUENCE && entry.privilege() != Privilege.MAINTAIN)
+                .map(entry -> new TableInfo.Grant(
+                        access.nameOf(entry.grantor()),
+                        entry.grantee() == UserDef.PUBLIC_ID ? TableInfo.Grant.PUBLIC : access.nameOf(entry.grantee()),
+                        entry.privilege().name(),
+                        entry.grantable() || entry.grantee() == acl.owner()))
+                .toList();
     }
 
     private void addSequencesView() {
