@@ -53,6 +53,7 @@
     <big-math.version>2.3.2</big-math.version>
     <re2j.version>1.8</re2j.version>
     <scram.version>3.4</scram.version>
+    <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
     <commons-text.version>1.11.0</commons-text.version>
@@ -273,6 +274,11 @@
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

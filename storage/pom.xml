@@ -9,12 +9,16 @@
   </parent>
   <artifactId>tarn-storage</artifactId>
   <name>Tarn storage</name>
-  <description>B+trees, row and key encodings, the catalog, the journal and checkpoints</description>
+  <description>B+trees, LSM trees, row and key encodings, the catalog, the journal and checkpoints</description>
 
   <properties>
     <module.name>org.tarndb.storage</module.name>
   </properties>
   <dependencies>
+    <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

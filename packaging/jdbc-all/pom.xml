@@ -74,6 +74,13 @@
               </includes>
             </filter>
             <filter>
+              <!-- LZ4 loads its implementations by name. Tarn does not use the native libraries. -->
+              <artifact>at.yawk.lz4:*</artifact>
+              <includes>
+                <include>**/*.class</include>
+              </includes>
+            </filter>
+            <filter>
               <!-- Do not register Calcite's own JDBC drivers. -->
               <artifact>org.apache.calcite*:*</artifact>
               <excludes>
@@ -121,6 +128,10 @@
             <relocation>
               <pattern>com.jayway.</pattern>
               <shadedPattern>org.tarndb.shaded.com.jayway.</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>net.jpountz.</pattern>
+              <shadedPattern>org.tarndb.shaded.net.jpountz.</shadedPattern>
             </relocation>
             <relocation>
               <pattern>com.ongres.</pattern>

@@ -1,6 +1,6 @@
 /**
- * Runs: immutable files that store the entries of one tree in key order, similar to SSTables. A run is written
- * sequentially and read through a block index, and every byte is checksummed. Keys and values are opaque.
+ * Runs: immutable files of sorted entries, similar to SSTables, with their block cache and their lifetime. Keys and
+ * values are opaque. The format is specified in docs/internals/file-format.md.
  */
 @NullMarked
 package org.tarndb.storage.run;

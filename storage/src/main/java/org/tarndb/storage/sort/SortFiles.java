@@ -146,7 +146,7 @@ public final class SortFiles {
      * @throws TarnException OUT_OF_MEMORY if spilling is disabled; DISK_FULL or IO_ERROR if the directory cannot be
      *     created
      */
-    Path reservePath() {
+    public Path reservePath() {
         if (this == NONE) {
             throw new TarnException(
                     ErrorCode.OUT_OF_MEMORY, "sort exceeds its memory limit and temporary files are not available");
@@ -175,7 +175,7 @@ public final class SortFiles {
     }
 
     /** Deletes a closed file, or queues it for a retry if deletion fails. */
-    void delete(Path file) {
+    public void delete(Path file) {
         tryDelete(file);
     }
 

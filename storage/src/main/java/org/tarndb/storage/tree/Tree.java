@@ -48,7 +48,7 @@ public final class Tree<V> {
 
     /** Returns the differences between two trees within a key range. */
     public static <V> DiffCursor<V> diff(Tree<V> from, Tree<V> to, KeyRange range) {
-        return new DiffCursor<>(from.root, to.root, range);
+        return new TreeDiff<>(from.root, to.root, range);
     }
 
     public long size() {
@@ -96,7 +96,7 @@ public final class Tree<V> {
     }
 
     public Cursor<V> cursor(KeyRange range, boolean descending) {
-        return new Cursor<>(root, range, descending);
+        return new TreeCursor<>(root, range, descending);
     }
 
     /** Returns the number of keys less than the specified key, which need not be present. Takes O(log n) time. */
@@ -132,7 +132,7 @@ public final class Tree<V> {
         if (index < 0) {
             throw TarnException.internal("negative entry index " + index);
         }
-        Cursor<V> cursor = cursor(KeyRange.all());
+        TreeCursor<V> cursor = new TreeCursor<>(root, KeyRange.all(), false);
         cursor.moveToRank(Math.min(index, size));
         return cursor;
     }

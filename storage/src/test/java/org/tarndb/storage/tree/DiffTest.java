@@ -98,7 +98,7 @@ class DiffTest {
     }
 
     private static long nodesOpened(Tree<Object> from, Tree<Object> to, KeyRange range, int differences) {
-        DiffCursor<Object> cursor = Tree.diff(from, to, range);
+        TreeDiff<Object> cursor = new TreeDiff<>(from.root(), to.root(), range);
         assertEquals(differences, ReferenceModel.diff(cursor).size());
         return cursor.nodesOpened();
     }

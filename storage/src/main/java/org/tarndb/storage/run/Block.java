@@ -1,0 +1,121 @@
+package org.tarndb.storage.run;
+
+/**
+ * A decoded block of sorted entries. Keys are expanded when the block is read, so searches and reverse scans need no
+ * restart points. In an index block, each key is the last key of a child, and each value is the number of entries that
+ * precede the child in the run, followed by page handles.
+ */
+final class Block extends Page {
+    /** The entry count, the total key length and the total value length. */
+    static final int TRAILER_BYTES = 3 * Integer.BYTES;
+
+    private static final Page[] NO_CHILDREN = {};
+
+    final int size;
+    final byte[] keys;
+    final int[] keyOffsets;
+    /** The cached pages that the handles refer to. */
+    final @Nullable Page[] children;
+
+    private final byte[] values;
+    private final int[] valueOffsets;
+    private final @Nullable BitSet tombstones;
+
+    /** Decodes the first {@code length} bytes, whose checksum has been verified. */
+    Block(byte[] bytes, int length, int handlesPerEntry) {
+        ByteBuffer trailer = ByteBuffer.wrap(bytes, length - TRAILER_BYTES, TRAILER_BYTES);
+        size = trailer.getInt();
+        keys = new byte[trailer.getInt()];
+        int valueBytes = trailer.getInt();
+        values = valueBytes == 0 ? Run.NO_VALUE : bytes;
+        keyOffsets = new int[size + 1];
+        valueOffsets = new int[size + 1];
+        children = handlesPerEntry == 0 ? NO_CHILDREN : new Page[size * handlesPerEntry];
+        tombstones = decodeKeys(bytes, valueBytes);
+    }
+
+    private @Nullable BitSet decodeKeys(byte[] bytes, int start) {
+        BitSet deleted = null;
+        int position = start;
+        for (int i = 0; i < size; i++) {
+            int shared = Varint.getInt(bytes, position);
+            position = Varint.end(bytes, position);
+            int suffix = Varint.getInt(bytes, position);
+            position = Varint.end(bytes, position);
+            int valueLength = Varint.getInt(bytes, position) - 1;
+            position = Varint.end(bytes, position);
+            if (shared > 0) {
+                System.arraycopy(keys, keyOffsets[i - 1], keys, keyOffsets[i], shared);
+            }
+            System.arraycopy(bytes, position, keys, keyOffsets[i] + shared, suffix);
+            position += suffix;
+            keyOffsets[i + 1] = keyOffsets[i] + shared + suffix;
+            valueOffsets[i + 1] = valueOffsets[i] + Math.max(0, valueLength);
+            if (valueLength < 0) {
+                deleted = deleted == null ? new BitSet(size) : deleted;
+                deleted.set(i);
+            }
+        }
+        return deleted;
+    }
+
+    boolean hasTombstones() {
+        return tombstones != null;
+    }
+
+    byte[] key(int index) {
+        return Arrays.copyOfRange(keys, keyOffsets[index], keyOffsets[index + 1]);
+    }
+
+    byte[] value(int index) {
+        if (valueOffsets[index] == valueOffsets[index + 1]) {
+            return tombstones != null && tombstones.get(index) ? Run.TOMBSTONE : Run.NO_VALUE;
+        }
+        return Arrays.copyOfRange(values, valueOffsets[index], valueOffsets[index + 1]);
+    }
+
+    int entriesBefore(int index) {
+        return ByteBuffer.wrap(values).getInt(valueOffsets[index]);
+    }
+
+    PageHandle handle(int index, int number) {
+        return PageHandle.read(ByteBuffer.wrap(values).position(valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES));
+    }
+
+    int compare(int index, byte[] key) {
+        return Arrays.compareUnsigned(keys, keyOffsets[index], keyOffsets[index + 1], key, 0, key.length);
+    }
+
+    /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
+    int countBelow(byte[] key, boolean orEqual) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int order = compare(middle, key);
+            if (order == 0) {
+                return orEqual ? middle + 1 : middle;
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the same as {@link #countBelow}, but is faster for a bound that lies outside the block. */
+    int countBelowBound(byte[] bound, boolean orEqual) {
+        return compare(size - 1, bound) < 0 ? size : compare(0, bound) > 0 ? 0 : countBelow(bound, orEqual);
+    }
+
+    /** Returns the first child whose last key is not less than the key, or else the last child. */
+    int childFor(byte[] key) {
+        return Math.min(countBelow(key, false), size - 1);
+    }
+
+    @Override
+    long heapBytes() {
+        return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length;
+    }
+}

@@ -1,0 +1,76 @@
+package org.tarndb.storage.run;
+
+/** The pin counts for epoch-based reclamation (K. Fraser, "Practical Lock-Freedom", 2004). Any thread may pin. */
+final class Epochs {
+    private static final int STRIPES = 8;
+    /** Keeps the counters in separate cache lines. */
+    private static final int STRIDE = 16;
+
+    private record Epoch(long number, AtomicIntegerArray pins) {
+        Epoch(long number) {
+            this(number, new AtomicIntegerArray(STRIPES * STRIDE));
+        }
+
+        boolean isDrained() {
+            return IntStream.range(0, STRIPES).allMatch(stripe -> pins.get(stripe * STRIDE) == 0);
+        }
+    }
+
+    private final Runnable onDrained;
+    /** Oldest first. Confined to the sweeping thread. */
+    private final List<Epoch> ended = new ArrayList<>();
+
+    private volatile Epoch current = new Epoch(0);
+
+    /** Creates the first epoch. The callback runs when the last pin of an ended epoch is released. */
+    Epochs(Runnable onDrained) {
+        this.onDrained = onDrained;
+    }
+
+    Pin pin() {
+        int counter = (System.identityHashCode(Thread.currentThread()) & (STRIPES - 1)) * STRIDE;
+        while (true) {
+            Epoch epoch = current;
+            Pin pin = new CountedPin(epoch, counter);
+            epoch.pins.incrementAndGet(counter);
+            if (epoch == current) {
+                return pin;
+            }
+            pin.close();
+        }
+    }
+
+    long current() {
+        return current.number;
+    }
+
+    void advance() {
+        Epoch last = current;
+        ended.add(last);
+        current = new Epoch(last.number + 1);
+    }
+
+    /** Returns the oldest epoch that may have pins. */
+    long oldest() {
+        ended.removeIf(Epoch::isDrained);
+        return ended.isEmpty() ? current() : ended.get(0).number;
+    }
+
+    private final class CountedPin implements Pin {
+        private final Epoch epoch;
+        private final int counter;
+        private final AtomicBoolean released = new AtomicBoolean();
+
+        CountedPin(Epoch epoch, int counter) {
+            this.epoch = epoch;
+            this.counter = counter;
+        }
+
+        @Override
+        public void close() {
+            if (!released.getAndSet(true) && epoch.pins.decrementAndGet(counter) == 0 && epoch != current && epoch.isDrained()) {
+                onDrained.run();
+            }
+        }
+    }
+}

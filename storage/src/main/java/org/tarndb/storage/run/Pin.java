@@ -1,0 +1,14 @@
+package org.tarndb.storage.run;
+
+/**
+ * A guard that keeps run files on disk. It covers every version and store that its holder obtains or creates after
+ * taking it. Without a pin, a read may fail with VERSION_NOT_AVAILABLE. Thread-safe.
+ */
+public interface Pin extends AutoCloseable {
+    /** A pin that guards nothing. */
+    Pin NONE = () -> {};
+
+    /** Releases the pin. Idempotent and non-blocking. */
+    @Override
+    void close();
+}

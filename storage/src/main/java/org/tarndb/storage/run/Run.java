@@ -1,0 +1,259 @@
+package org.tarndb.storage.run;
+
+/**
+ * A non-empty file of sorted entries. A root block points to partitions, each of which has an index block and a Bloom
+ * filter for its data blocks. All of these pages are read on demand through the block cache. A damaged page fails the
+ * reads that need it with FILE_CORRUPTED. Thread-safe.
+ */
+public final class Run {
+    /** The value of a deleted key, which hides the key in older runs. Compared by reference. */
+    public static final byte[] TOMBSTONE = new byte[0];
+
+    /** The array that is returned for every empty value. */
+    public static final byte[] NO_VALUE = new byte[0];
+
+    static final SectionType HEADER = new SectionType("TARN-RUN", 2, "run header");
+
+    /** After this many successful lookups in a row, the filter is not worth its time and cache space. */
+    private static final int FILTER_BYPASS_HITS = 16;
+
+    /** The index block and the filter. */
+    private static final int PARTITION_PAGES = 2;
+
+    final RunDirectory directory;
+    final RunFile file;
+    final RunSummary summary;
+
+    private final @Nullable Page[] rootSlot = new Page[1];
+    /** Updated without synchronization, because it is only a hint. */
+    private int consecutiveHits;
+
+    private volatile boolean damaged;
+
+    Run(RunDirectory directory, RunFile file, RunSummary summary) {
+        this.directory = directory;
+        this.file = file;
+        this.summary = summary;
+    }
+
+    /** Reads a reference to a run from a manifest. Does not access the file. */
+    public static Run read(ByteReader in, RunDirectory directory) {
+        return directory.register(new Run(directory, directory.file(in.getVarint()), RunSummary.read(in)));
+    }
+
+    /** Writes a reference to this run. */
+    public void write(ByteWriter out) {
+        summary.write(out.putVarint(file.number));
+    }
+
+    public Path path() {
+        return file.path;
+    }
+
+    public byte[] firstKey() {
+        return summary.firstKey();
+    }
+
+    public byte[] lastKey() {
+        return summary.lastKey();
+    }
+
+    /** Returns the number of entries, including tombstones. */
+    public long entries() {
+        return summary.entries();
+    }
+
+    public long tombstones() {
+        return summary.tombstones();
+    }
+
+    /** Returns the uncompressed size of the keys and values. */
+    public long contentBytes() {
+        return summary.contentBytes();
+    }
+
+    public long sizeBytes() {
+        return (long) summary.root().offset() + summary.root().length();
+    }
+
+    /** Returns whether a read has found corruption since the database was opened. */
+    public boolean isDamaged() {
+        return damaged;
+    }
+
+    /** Returns the number of leading runs that end before the key. The runs must be sorted and disjoint. */
+    public static int countBefore(List<Run> runs, byte[] key) {
+        int low = 0;
+        int high = runs.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(runs.get(middle).lastKey(), key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the key's value, {@link #TOMBSTONE}, or null if the run has no entry for the key. */
+    public byte @Nullable [] get(byte[] key) {
+        Block root = root();
+        int partition = root.childFor(key);
+        int hits = consecutiveHits;
+        byte[] value = null;
+        if (hits == FILTER_BYPASS_HITS || summary.prefixFilter() || filter(root, partition).mayContain(key, 0, key.length)) {
+            Block index = index(root, partition, true);
+            Block data = data(index, index.childFor(key), true);
+            int entry = data.childFor(key);
+            value = data.compare(entry, key) == 0 ? data.value(entry) : null;
+        }
+        int newHits = value == null ? 0 : Math.min(hits + 1, FILTER_BYPASS_HITS);
+        if (newHits != hits) {
+            consecutiveHits = newHits;
+        }
+        return value;
+    }
+
+    /** Returns false if no entry starts with the index key, which must include all key columns. */
+    public boolean mayContainIndexKey(byte[] indexKey) {
+        if (!summary.prefixFilter()) {
+            return true;
+        }
+        Block root = root();
+        return filter(root, root.childFor(indexKey)).mayContain(indexKey, 0, indexKey.length);
+    }
+
+    /** Returns the number of entries less than the key, or less than or equal if {@code orEqual} is set. */
+    public long rank(byte[] key, boolean orEqual) {
+        if (Arrays.compareUnsigned(key, firstKey()) < 0) {
+            return 0;
+        }
+        Block root = root();
+        Block index = index(root, root.childFor(key), true);
+        int block = index.childFor(key);
+        return (long) index.entriesBefore(block) + data(index, block, true).countBelow(key, orEqual);
+    }
+
+    Block root() {
+        return cached(rootSlot, 0) instanceof Block root ? root : cache(readRoot(), rootSlot, 0, true);
+    }
+
+    Block index(Block root, int partition, boolean fillCache) {
+        int slot = partition * PARTITION_PAGES;
+        return cached(root.children, slot) instanceof Block index ? index : cache(readIndex(root, partition), root.children, slot, fillCache);
+    }
+
+    private BloomFilter filter(Block root, int partition) {
+        int slot = partition * PARTITION_PAGES + 1;
+        return cached(root.children, slot) instanceof BloomFilter filter ? filter : cache(readFilter(root, partition), root.children, slot, true);
+    }
+
+    Block data(Block index, int block, boolean fillCache) {
+        if (cached(index.children, block) instanceof Block data) {
+            directory.cacheHits.increment();
+            return data;
+        }
+        directory.cacheMisses.increment();
+        return cache(readData(index, block), index.children, block, fillCache);
+    }
+
+    private static @Nullable Page cached(@Nullable Page[] slots, int slot) {
+        Page page = slots[slot];
+        if (page != null && !page.referenced) {
+            page.referenced = true;
+        }
+        return page;
+    }
+
+    private <P extends Page> P cache(P page, @Nullable Page[] slots, int slot, boolean fillCache) {
+        if (fillCache) {
+            directory.cache.add(file, page, slots, slot);
+        }
+        return page;
+    }
+
+    Block readRoot() {
+        return readBlock(summary.root(), PARTITION_PAGES);
+    }
+
+    Block readIndex(Block root, int partition) {
+        return readBlock(root.handle(partition, 0), 1);
+    }
+
+    Block readData(Block index, int block) {
+        return readBlock(index.handle(block, 0), 0);
+    }
+
+    private BloomFilter readFilter(Block root, int partition) {
+        ByteBuffer page = readPage(root.handle(partition, 1));
+        return new BloomFilter(page.array(), page.limit());
+    }
+
+    private Block readBlock(PageHandle handle, int handlesPerEntry) {
+        ByteBuffer page = readPage(handle);
+        return new Block(page.array(), page.limit(), handlesPerEntry);
+    }
+
+    private ByteBuffer readPage(PageHandle handle) {
+        try {
+            byte[] stored = directory.read(file, handle.offset(), handle.length());
+            require(Crc32c.of(stored, 0, stored.length) == handle.checksum(), handle.offset(), "checksum mismatch in run block");
+            return PageCompressor.decompress(stored);
+        } catch (TarnException e) {
+            if (e.code() == ErrorCode.FILE_CORRUPTED) {
+                damaged = true;
+            }
+            throw e;
+        } finally {
+            Reference.reachabilityFence(this); // A sweep deletes the file of an unreachable run.
+        }
+    }
+
+    /**
+     * Reads the whole file, bypassing the cache, and checks its checksums, key order, counts and filters.
+     *
+     * @param indexKey the codec of the index key, or null if the run holds rows or the codec is unknown
+     * @param cancellationCheck called for each block; throws to cancel
+     * @throws TarnException FILE_CORRUPTED, with the file and offset
+     */
+    public void verify(@Nullable KeyCodec indexKey, Runnable cancellationCheck) {
+        byte[] header = FileSection.encode(HEADER, NO_VALUE);
+        require(Arrays.equals(header, directory.read(file, 0, header.length)), 0, "invalid run header");
+        Block root = readRoot();
+        long count = 0;
+        byte[] last = null;
+        for (int partition = 0; partition < root.size; partition++) {
+            Block index = readIndex(root, partition);
+            BloomFilter filter = readFilter(root, partition);
+            for (int block = 0; block < index.size; block++) {
+                cancellationCheck.run();
+                Block data = readData(index, block);
+                int offset = index.handle(block, 0).offset();
+                require(last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0, offset, "blocks are out of order");
+                last = index.key(block);
+                require(index.entriesBefore(block) == count && data.compare(data.size - 1, last) == 0, offset, "block does not match the index");
+                verifyKeys(data, filter, indexKey, offset);
+                count += data.size;
+            }
+        }
+        require(count == entries() && Arrays.equals(last, lastKey()), 0, "run does not match the manifest");
+    }
+
+    private void verifyKeys(Block data, BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {
+        for (int i = 0; i < data.size; i++) {
+            byte[] key = data.key(i);
+            require(i == 0 || data.compare(i - 1, key) < 0, offset, "keys are out of order");
+            boolean found = summary.prefixFilter()
+                    ? indexKey == null || filter.mayContain(key, 0, indexKey.length(key))
+                    : filter.mayContain(key, 0, key.length);
+            require(found, offset, "key is missing from the Bloom filter");
+        }
+    }
+
+    private void require(boolean condition, long offset, String problem) {
+        if (!condition) {
+            throw FileErrors.corruptedAt(file.path, offset, problem);
+        }
+    }
+}

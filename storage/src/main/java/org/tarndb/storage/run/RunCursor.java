@@ -1,0 +1,215 @@
+package org.tarndb.storage.run;
+
+/** A cursor over a sorted list of disjoint runs, including their tombstones. It holds one block at a time. */
+public final class RunCursor implements Cursor<byte[]> {
+    /** A scan stops adding to the cache after filling this fraction of it, so that it cannot evict the working set. */
+    private static final int CACHE_SHARE_DIVISOR = 4;
+
+    private final List<Run> runs;
+    private final KeyRange range;
+    private final boolean descending;
+    private final boolean useCache;
+    private long loadedBytes;
+
+    private int runNumber;
+    private int partition;
+    private int blockNumber;
+    private @Nullable Block root;
+    private @Nullable Block index;
+    private @Nullable Block block;
+
+    /** The unread entries of the current block are the window {@code [low, high)}. */
+    private int low;
+
+    private int high;
+    private boolean lastBlock;
+    private int entry;
+    private byte @Nullable [] key;
+    private byte @Nullable [] value;
+
+    /** Creates a cursor. Without {@code useCache}, it reads and verifies every block from the file. */
+    public RunCursor(List<Run> runs, KeyRange range, boolean descending, boolean useCache) {
+        this.runs = runs;
+        this.range = range;
+        this.descending = descending;
+        this.useCache = useCache;
+    }
+
+    @Override
+    public boolean next() {
+        while (low >= high) {
+            if (lastBlock) {
+                return false;
+            } else if (block == null) {
+                position(descending ? range.to() : range.from());
+            } else {
+                nextBlock();
+            }
+        }
+        moveTo(descending ? --high : low++);
+        return true;
+    }
+
+    private void moveTo(int newEntry) {
+        entry = newEntry;
+        key = null;
+        value = null;
+    }
+
+    /**
+     * Reads like {@link #read}, but only from the current block, and nothing if that block has tombstones.
+     *
+     * @param limit the key before which to stop, or null
+     */
+    public int readWithinBlock(byte @Nullable [] limit, byte @Nullable [][] keys, Object[] values, int offset, int max) {
+        Block current = block();
+        int available = high - low;
+        if (limit != null) {
+            int below = current.countBelowBound(limit, descending);
+            available = Math.min(available, descending ? high - below : below - low);
+        }
+        int count = current.hasTombstones() ? 0 : Math.min(available, max);
+        int position = entry;
+        for (int i = 0; i < count; i++) {
+            position = descending ? --high : low++;
+            values[offset + i] = current.value(position);
+            if (keys != null) {
+                keys[offset + i] = current.key(position);
+            }
+        }
+        moveTo(position);
+        return count;
+    }
+
+    @Override
+    public void seek(byte[] target) {
+        if (block != null && block.compare(0, target) <= 0 && block.compare(block.size - 1, target) >= 0) {
+            setWindow(block);
+        } else {
+            byte[] start = descending ? range.to() : range.from();
+            position(start != null && step() * Arrays.compareUnsigned(start, target) > 0 ? start : target);
+        }
+        if (low < high && descending) {
+            high = Math.min(high, block().countBelow(target, true));
+        } else if (low < high) {
+            low = Math.max(low, block().countBelow(target, false));
+        }
+    }
+
+    private int step() {
+        return descending ? -1 : 1;
+    }
+
+    private void position(byte @Nullable [] target) {
+        int number = target == null ? first(runs.size()) : Run.countBefore(runs, target);
+        if (descending && target != null && (number == runs.size() || Arrays.compareUnsigned(runs.get(number).firstKey(), target) > 0)) {
+            number--;
+        }
+        enterRun(number, target);
+    }
+
+    private int first(int count) {
+        return descending ? count - 1 : 0;
+    }
+
+    private void nextBlock() {
+        if (index != null && isValid(blockNumber + step(), index.size)) {
+            enterBlock(index, blockNumber + step());
+        } else if (root != null && isValid(partition + step(), root.size)) {
+            enterPartition(root, partition + step(), null);
+        } else {
+            enterRun(runNumber + step(), null);
+        }
+    }
+
+    private static boolean isValid(int number, int count) {
+        return number >= 0 && number < count;
+    }
+
+    private void enterRun(int number, byte @Nullable [] target) {
+        if (!isValid(number, runs.size()) || isPastRange(runs.get(number))) {
+            low = high;
+            lastBlock = true;
+            return;
+        }
+        Run run = runs.get(number);
+        Block entered = useCache ? run.root() : run.readRoot();
+        runNumber = number;
+        root = entered;
+        enterPartition(entered, target == null ? first(entered.size) : entered.childFor(target), target);
+    }
+
+    private boolean isPastRange(Run run) {
+        byte[] end = descending ? range.from() : range.to();
+        return end != null && step() * Arrays.compareUnsigned(descending ? run.lastKey() : run.firstKey(), end) > 0;
+    }
+
+    private void enterPartition(Block parent, int number, byte @Nullable [] target) {
+        Run run = runs.get(runNumber);
+        // Point just before the child until it is read, so that a retry after an error cannot skip it.
+        index = null;
+        partition = number - step();
+        Block entered = useCache ? run.index(parent, number, fillsCache(run)) : run.readIndex(parent, number);
+        partition = number;
+        index = entered;
+        enterBlock(entered, target == null ? first(entered.size) : entered.childFor(target));
+    }
+
+    private void enterBlock(Block parent, int number) {
+        Run run = runs.get(runNumber);
+        boolean cached = parent.children[number] != null;
+        blockNumber = number - step();
+        Block entered = useCache ? run.data(parent, number, fillsCache(run)) : run.readData(parent, number);
+        blockNumber = number;
+        loadedBytes += cached ? 0 : entered.heapBytes();
+        setWindow(entered);
+    }
+
+    private boolean fillsCache(Run run) {
+        return loadedBytes < run.directory.cache.capacityBytes() / CACHE_SHARE_DIVISOR;
+    }
+
+    private void setWindow(Block entered) {
+        byte[] from = range.from();
+        byte[] to = range.to();
+        block = entered;
+        low = from == null ? 0 : entered.countBelowBound(from, !range.fromInclusive());
+        high = to == null ? entered.size : entered.countBelowBound(to, range.toInclusive());
+        lastBlock = descending ? low > 0 : high < entered.size;
+    }
+
+    private Block block() {
+        return Objects.requireNonNull(block, "cursor is not positioned on an entry");
+    }
+
+    @Override
+    public byte[] key() {
+        if (key == null) {
+            key = block().key(entry);
+        }
+        return key;
+    }
+
+    @Override
+    public byte[] keyBytes() {
+        return block().keys;
+    }
+
+    @Override
+    public int keyStart() {
+        return block().keyOffsets[entry];
+    }
+
+    @Override
+    public int keyEnd() {
+        return block().keyOffsets[entry + 1];
+    }
+
+    @Override
+    public byte[] value() {
+        if (value == null) {
+            value = block().value(entry);
+        }
+        return value;
+    }
+}

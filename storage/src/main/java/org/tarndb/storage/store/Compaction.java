@@ -1,0 +1,157 @@
+package org.tarndb.storage.store;
+
+/**
+ * A merge of consecutive layers into one, performed in small steps. Not thread-safe.
+ *
+ * <p>A run that no other input overlaps is reused instead of rewritten. The output replaces the oldest input piece by
+ * piece while the newer inputs stay above it, which preserves the content and needs little extra disk space.
+ */
+public final class Compaction implements AutoCloseable {
+    private static final Comparator<Run> KEY_ORDER = Comparator.comparing(Run::lastKey, Arrays::compareUnsigned);
+
+    private final StoreSpace space;
+    private final long inputBytes;
+    private final long storeBytes;
+
+    /** Tombstones are dropped only if no older layer can hold their keys. */
+    private final boolean atBottom;
+
+    /** The input runs that end after the position, in order of their last keys. */
+    private final Deque<Run> pending = new ArrayDeque<>();
+
+    private final List<Run> output = new ArrayList<>();
+    private List<RunLayer> inputs;
+    private @Nullable RunWriter writer;
+
+    /** The key up to which the inputs have been processed, excluding the current slice. */
+    private byte @Nullable [] position;
+
+    /** The merged inputs up to the end of the first pending run, or up to its start if it is reused. */
+    private @Nullable Cursor<byte[]> slice;
+
+    private boolean reusesRun;
+    private boolean finished;
+
+    private Compaction(SortedStore store, StoreSpace space, List<RunLayer> inputs) {
+        this.space = space;
+        this.inputs = List.copyOf(inputs);
+        this.inputBytes = CompactionPolicy.sizeOf(inputs);
+        this.storeBytes = StoreStatus.of(store).diskBytes();
+        this.atBottom = store.representation.stack().indexOf(inputs, true) >= 0;
+        SortedStore.runsOf(inputs).stream().sorted(KEY_ORDER).forEach(pending::add);
+    }
+
+    /**
+     * Returns the compaction that is due for a store, or null. Accesses no file.
+     *
+     * @param running the compactions whose inputs must be left alone
+     * @param all whether to merge as many layers as possible
+     */
+    public static @Nullable Compaction plan(SortedStore store, StoreSpace space, Collection<Compaction> running, boolean all) {
+        List<RunLayer> inputs = new CompactionPolicy(store, layer -> running.stream().anyMatch(other -> other.inputs.contains(layer))).choose(all);
+        return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
+    }
+
+    public long inputBytes() {
+        return inputBytes;
+    }
+
+    /** Returns the runs that must not be deleted while the compaction continues. */
+    public List<Run> inputRuns() {
+        return SortedStore.runsOf(inputs);
+    }
+
+    /** Returns whether any of the stores still has the inputs. */
+    public boolean appliesTo(Collection<SortedStore> stores) {
+        return StoreTransitions.stacksOf(stores).stream().anyMatch(stack -> stack.indexOf(inputs, atBottom) >= 0);
+    }
+
+    public boolean isFinished() {
+        return finished;
+    }
+
+    /**
+     * Does a bounded amount of work. After an error, the compaction must be closed; its inputs are intact.
+     *
+     * @return whether {@link #install} must be called before the next step
+     * @throws TarnException DISK_FULL, IO_ERROR or FILE_CORRUPTED
+     */
+    public boolean step() {
+        if (slice == null) {
+            slice = nextSlice();
+        }
+        Cursor<byte[]> entries = slice;
+        for (int i = 0; i < StoreSpace.ENTRIES_BETWEEN_CHECKS; i++) {
+            if (!entries.next()) {
+                return endSlice();
+            }
+            if (!atBottom || entries.value() != Run.TOMBSTONE) {
+                writer().add(entries.keyBytes(), entries.keyStart(), entries.keyEnd(), entries.value());
+            }
+        }
+        return false;
+    }
+
+    private RunWriter writer() {
+        if (writer == null) {
+            writer = space.writer(() -> storeBytes);
+        }
+        return writer;
+    }
+
+    private Cursor<byte[]> nextSlice() {
+        Run run = pending.element();
+        reusesRun = isReusable(run);
+        KeyRange range = new KeyRange(position, false, reusesRun ? run.firstKey() : run.lastKey(), !reusesRun);
+        return new MergeCursor(inputs.stream().map(layer -> layer.uncachedCursor(range)).toList(), false, null);
+    }
+
+    private boolean isReusable(Run run) {
+        KeyRange range = new KeyRange(run.firstKey(), true, run.lastKey(), true);
+        return run.contentBytes() >= space.smallRunBytes()
+                && !(atBottom && run.tombstones() > 0)
+                && Arrays.compareUnsigned(position, run.firstKey()) < 0
+                && inputs.stream().allMatch(layer -> layer.runs.contains(run) || !layer.uncachedCursor(range).next());
+    }
+
+    private boolean endSlice() {
+        Run run = pending.remove();
+        slice = null;
+        position = run.lastKey();
+        if (reusesRun) {
+            writer().endRun();
+            output.add(run);
+        }
+        return pending.isEmpty() || (oldest().runs.contains(run) && writer().currentBytes() >= space.targetRunBytes(storeBytes) / 4);
+    }
+
+    private RunLayer oldest() {
+        return inputs.get(inputs.size() - 1);
+    }
+
+    /** Puts the output so far in place of the inputs, in every store that has them. */
+    public void install(Collection<SortedStore> stores) {
+        output.addAll(writer().finish());
+        output.sort(KEY_ORDER);
+        finished = pending.isEmpty();
+        List<Run> runs = new ArrayList<>(output);
+        oldest().runs.stream().filter(run -> Arrays.compareUnsigned(run.firstKey(), position) > 0).forEach(runs::add);
+        List<RunLayer> replacement = new ArrayList<>(inputs.subList(0, finished ? 0 : inputs.size() - 1));
+        replacement.addAll(RunLayer.of(runs));
+        for (LayerStack stack : StoreTransitions.stacksOf(stores)) {
+            if (finished && stack.indexOf(inputs, true) >= 0) {
+                stack.skippedTombstones.set(0);
+            }
+            stack.replace(inputs, replacement, atBottom);
+        }
+        inputs = replacement;
+    }
+
+    /** Deletes the output that has not been installed. */
+    @Override
+    public void close() {
+        if (writer != null) {
+            writer.close();
+        }
+    }
+}

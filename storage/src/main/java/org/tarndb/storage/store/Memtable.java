@@ -1,0 +1,58 @@
+package org.tarndb.storage.store;
+
+/** A layer on the heap, with its estimated size. */
+record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
+    static final Memtable EMPTY = new Memtable(Tree.empty(), 0);
+
+    /** The key's array header and a share of tree nodes that are two-thirds full. */
+    private static final int ENTRY_BYTES = 44;
+
+    private static final int VALUE_BYTES = 20;
+
+    static Memtable of(Tree<byte[]> tree) {
+        long bytes = 0;
+        for (Cursor<byte[]> cursor = tree.cursor(KeyRange.all()); cursor.next(); ) {
+            bytes += entryBytes(cursor.keyEnd() - cursor.keyStart(), cursor.value());
+        }
+        return new Memtable(tree, bytes);
+    }
+
+    /** Returns the estimated heap size of an entry, or 0 if the value is null. */
+    static long entryBytes(int keyLength, byte @Nullable [] value) {
+        return value == null ? 0 : (long) ENTRY_BYTES + keyLength + (value.length == 0 ? 0 : VALUE_BYTES + value.length);
+    }
+
+    static long estimateBytes(long entries, long contentBytes) {
+        return entries * (ENTRY_BYTES + VALUE_BYTES) + contentBytes;
+    }
+
+    boolean isEmpty() {
+        return tree.isEmpty();
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+        return tree.get(key);
+    }
+
+    @Override
+    public boolean mayContain(byte[] key) {
+        return get(key) != null;
+    }
+
+    @Override
+    public Cursor<byte[]> cursor(KeyRange range, boolean descending) {
+        return tree.cursor(range, descending);
+    }
+
+    @Override
+    public long count(KeyRange range) {
+        return tree.count(range);
+    }
+
+    @Override
+    public byte @Nullable [] lastKey() {
+        Cursor<byte[]> last = cursor(KeyRange.all(), true);
+        return last.next() ? last.key() : null;
+    }
+}

@@ -1,0 +1,165 @@
+package org.tarndb.storage.store;
+
+/** A cursor that merges layers. For each key, it returns the entry of the newest layer. */
+final class MergeCursor implements Cursor<byte[]> {
+    /** Shorter sequences of tombstones are not reported. */
+    private static final int MIN_REPORTED_TOMBSTONES = 32;
+
+    /** After this many consecutive entries from one input, the rest of its block is probably next too. */
+    private static final int BATCH_STREAK = 2;
+
+    private record Input(Cursor<byte[]> cursor, int age) {}
+
+    private final List<Cursor<byte[]>> cursors;
+    private final int direction;
+    private final @Nullable AtomicLong skippedTombstones;
+
+    /** The inputs other than the head that have entries left. Their keys are distinct, and the next one is last. */
+    private final Input[] waiting;
+
+    private int waitingCount;
+    private @Nullable Input head;
+    private boolean started;
+    private int streak;
+    private @Nullable TarnException failure;
+
+    /**
+     * Creates a cursor.
+     *
+     * @param cursors the inputs, newest first
+     * @param skippedTombstones the counter for skipped tombstones, or null to return them
+     */
+    MergeCursor(List<Cursor<byte[]>> cursors, boolean descending, @Nullable AtomicLong skippedTombstones) {
+        this.cursors = cursors;
+        this.direction = descending ? -1 : 1;
+        this.skippedTombstones = skippedTombstones;
+        this.waiting = new Input[cursors.size()];
+    }
+
+    @Override
+    public boolean next() {
+        if (failure != null) {
+            throw failure; // Continuing without the failed input would return wrong entries.
+        }
+        try {
+            return skippedTombstones == null ? advance() : advanceToValue(skippedTombstones);
+        } catch (TarnException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    private boolean advanceToValue(AtomicLong counter) {
+        long skipped = 0;
+        while (advance() && value() == Run.TOMBSTONE) {
+            skipped++;
+        }
+        if (skipped >= MIN_REPORTED_TOMBSTONES) {
+            counter.addAndGet(skipped);
+        }
+        return head != null;
+    }
+
+    private boolean advance() {
+        Input current = head;
+        if (!started) {
+            start();
+        } else if (current != null && current.cursor.next()) {
+            if (waitingCount == 0 || compare(current, waiting[waitingCount - 1]) < 0) {
+                streak++;
+                return true;
+            }
+            enqueue(current);
+        }
+        streak = 0;
+        head = waitingCount == 0 ? null : waiting[--waitingCount];
+        return head != null;
+    }
+
+    private void start() {
+        started = true;
+        waitingCount = 0;
+        for (int age = 0; age < cursors.size(); age++) {
+            if (cursors.get(age).next()) {
+                enqueue(new Input(cursors.get(age), age));
+            }
+        }
+    }
+
+    /** Inserts an input in key order. Of two inputs with the same key, the older one moves on. */
+    private void enqueue(Input input) {
+        Input moving = input;
+        int position = waitingCount;
+        for (; position > 0; position--) {
+            Input other = waiting[position - 1];
+            int order = compare(moving, other);
+            if (order < 0) {
+                break;
+            }
+            if (order == 0 && moving.age < other.age) {
+                waiting[position - 1] = moving;
+                moving = other;
+            }
+            if (order == 0 && !moving.cursor.next()) {
+                return;
+            }
+        }
+        System.arraycopy(waiting, position, waiting, position + 1, waitingCount++ - position);
+        waiting[position] = moving;
+    }
+
+    private int compare(Input left, Input right) {
+        return direction * left.cursor.compareKey(right.cursor);
+    }
+
+    @Override
+    public int read(byte @Nullable [][] keys, Object[] values, int offset, int max) {
+        int count = 0;
+        while (count < max && next()) {
+            if (keys != null) {
+                keys[offset + count] = key();
+            }
+            values[offset + count++] = value();
+            if (streak >= BATCH_STREAK && current() instanceof RunCursor run) {
+                byte[] limit = waitingCount == 0 ? null : waiting[waitingCount - 1].cursor.key();
+                count += run.readWithinBlock(limit, keys, values, offset + count, max - count);
+            }
+        }
+        return count;
+    }
+
+    @Override
+    public void seek(byte[] target) {
+        started = false;
+        cursors.forEach(cursor -> cursor.seek(target));
+    }
+
+    private Cursor<byte[]> current() {
+        return Objects.requireNonNull(head, "cursor is not positioned on an entry").cursor;
+    }
+
+    @Override
+    public byte[] key() {
+        return current().key();
+    }
+
+    @Override
+    public byte[] keyBytes() {
+        return current().keyBytes();
+    }
+
+    @Override
+    public int keyStart() {
+        return current().keyStart();
+    }
+
+    @Override
+    public int keyEnd() {
+        return current().keyEnd();
+    }
+
+    @Override
+    public byte[] value() {
+        return current().value();
+    }
+}

@@ -1,0 +1,85 @@
+package org.tarndb.storage.store;
+
+/** A layer on disk: a non-empty list of runs with ascending, disjoint key ranges. */
+final class RunLayer implements Layer {
+    final List<Run> runs;
+    final long entries;
+    final long sizeBytes;
+
+    RunLayer(List<Run> runs) {
+        long entrySum = 0;
+        long byteSum = 0;
+        for (Run run : runs) {
+            entrySum += run.entries();
+            byteSum += run.sizeBytes();
+        }
+        this.runs = List.copyOf(runs);
+        this.entries = entrySum;
+        this.sizeBytes = byteSum;
+    }
+
+    /** Returns one layer with the runs, or no layer if there are none. */
+    static List<RunLayer> of(List<Run> runs) {
+        return runs.isEmpty() ? List.of() : List.of(new RunLayer(runs));
+    }
+
+    private @Nullable Run runFor(byte[] key) {
+        int number = Run.countBefore(runs, key);
+        return number < runs.size() && Arrays.compareUnsigned(runs.get(number).firstKey(), key) <= 0 ? runs.get(number) : null;
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+        Run run = runFor(key);
+        return run == null ? null : run.get(key);
+    }
+
+    @Override
+    public boolean mayContain(byte[] key) {
+        return runFor(key) != null;
+    }
+
+    boolean mayContainIndexKey(byte[] indexKey) {
+        int number = Run.countBefore(runs, indexKey);
+        return number < runs.size() && runs.get(number).mayContainIndexKey(indexKey);
+    }
+
+    @Override
+    public Cursor<byte[]> cursor(KeyRange range, boolean descending) {
+        return new RunCursor(runs, range, descending, true);
+    }
+
+    Cursor<byte[]> uncachedCursor(KeyRange range) {
+        return new RunCursor(runs, range, false, false);
+    }
+
+    @Override
+    public long count(KeyRange range) {
+        byte[] from = range.from();
+        byte[] to = range.to();
+        long upTo = to == null ? entries : rank(to, range.toInclusive());
+        return Math.max(0, upTo - (from == null ? 0 : rank(from, !range.fromInclusive())));
+    }
+
+    private long rank(byte[] key, boolean orEqual) {
+        int number = Run.countBefore(runs, key);
+        long rank = number < runs.size() ? runs.get(number).rank(key, orEqual) : 0;
+        for (int i = 0; i < number; i++) {
+            rank += runs.get(i).entries();
+        }
+        return rank;
+    }
+
+    @Override
+    public byte[] lastKey() {
+        return runs.get(runs.size() - 1).lastKey();
+    }
+
+    boolean isBefore(RunLayer other) {
+        return Arrays.compareUnsigned(lastKey(), other.runs.get(0).firstKey()) < 0;
+    }
+
+    boolean isDamaged() {
+        return runs.stream().anyMatch(Run::isDamaged);
+    }
+}

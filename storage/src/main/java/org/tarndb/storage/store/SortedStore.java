@@ -1,0 +1,214 @@
+package org.tarndb.storage.store;
+
+/**
+ * An immutable sorted map of byte strings: the rows of a table or the entries of an index, on either engine. An update
+ * returns a new store. Dumps and compactions change only how a store holds its content, so two references to the same
+ * store always denote the same content.
+ *
+ * <p>Reading a store that has runs requires a {@link org.tarndb.storage.run.Pin}, and can fail with FILE_CORRUPTED or
+ * IO_ERROR. Keys and values must not be modified. Thread-safe.
+ */
+public final class SortedStore {
+    /** An empty value that keeps its identity when it is written to a run and read back. */
+    public static final byte[] NO_VALUE = Run.NO_VALUE;
+
+    private static final SortedStore EMPTY = new SortedStore(Representation.onHeap(Memtable.EMPTY), 0);
+
+    private final long size;
+
+    /** Not volatile: every value is immutable and equivalent, and taking a pin makes earlier replacements visible. */
+    Representation representation;
+
+    /** The size of the memtable that this store gave up in a dump, which its predecessors may still retain. */
+    private long releasedBytes;
+
+    SortedStore(Representation representation, long size) {
+        this.representation = representation;
+        this.size = size;
+    }
+
+    public static SortedStore empty() {
+        return EMPTY;
+    }
+
+    /** Returns a store with the entries of a tree. Takes linear time to measure the tree, but does not copy it. */
+    public static SortedStore of(Tree<byte[]> tree) {
+        return new SortedStore(Representation.onHeap(Memtable.of(tree)), tree.size());
+    }
+
+    /** Returns the exact number of entries. */
+    public long size() {
+        return size;
+    }
+
+    public boolean isEmpty() {
+        return size == 0;
+    }
+
+    public byte @Nullable [] get(byte[] key) {
+        return representation.get(key);
+    }
+
+    /** Returns an ascending cursor over the range. */
+    public Cursor<byte[]> cursor(KeyRange range) {
+        return cursor(range, false);
+    }
+
+    public Cursor<byte[]> cursor(KeyRange range, boolean descending) {
+        return representation.cursor(range, descending, null);
+    }
+
+    /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */
+    public Cursor<byte[]> lookup(byte[] indexKey) {
+        return representation.cursor(KeyRange.prefix(indexKey), false, indexKey);
+    }
+
+    /** Estimates the number of entries in a range. The result is exact unless layers override each other. */
+    public long estimate(KeyRange range) {
+        long inRange = 0;
+        long total = 0;
+        for (Layer layer : representation.layers()) {
+            inRange += layer.count(range);
+            total += layer.count(KeyRange.all());
+        }
+        return inRange == total ? size : total == size ? inRange : (long) Math.ceil((double) inRange / total * size);
+    }
+
+    /** Returns a present or deleted key that no key exceeds, or null if there is none. Reads no file. */
+    public byte @Nullable [] upperBound() {
+        byte[] bound = null;
+        for (Layer layer : representation.layers()) {
+            byte[] last = layer.lastKey();
+            bound = Arrays.compareUnsigned(last, bound) > 0 ? last : bound;
+        }
+        return bound;
+    }
+
+    public DiffCursor<byte[]> changesSince(SortedStore older) {
+        return changesSince(older, KeyRange.all());
+    }
+
+    public DiffCursor<byte[]> changesSince(SortedStore older, KeyRange range) {
+        return changesSince(older, range, () -> {});
+    }
+
+    /**
+     * Returns the keys in a range whose values differ from those in another store, and possibly keys that were
+     * rewritten with equal bytes. The cost is proportional to the changes if the stores are {@linkplain #isNear near},
+     * and otherwise to their memtables and the runs that they do not share.
+     *
+     * @param cancellationCheck called periodically while unchanged entries are skipped; throws to cancel
+     */
+    public DiffCursor<byte[]> changesSince(SortedStore older, KeyRange range, Runnable cancellationCheck) {
+        return StoreDiff.between(older.representation, representation, range, cancellationCheck);
+    }
+
+    /** Returns whether two versions of a store are at most one dump apart. */
+    public boolean isNear(SortedStore other) {
+        Representation left = representation;
+        Representation right = other.representation;
+        return left.stack() == right.stack() || !(left.stack().layered || right.stack().layered) || left.precedes(right) || right.precedes(left);
+    }
+
+    public SortedStore put(byte[] key, byte[] value) {
+        StoreEditor editor = edit();
+        editor.put(key, value);
+        return editor.build();
+    }
+
+    public SortedStore remove(byte[] key) {
+        StoreEditor editor = edit();
+        editor.remove(key);
+        return editor.build();
+    }
+
+    public StoreEditor edit() {
+        // A stack identifies the versions of one store, so unrelated stores must not share that of the empty store.
+        return new StoreEditor(this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all()), this);
+    }
+
+    /** Returns the union with a store that has never held a key of this one. Runs are shared, not copied. */
+    public SortedStore overlay(SortedStore upper) {
+        return isEmpty() ? upper : with(upper.representation.layers(), upper.size);
+    }
+
+    /** Returns this store with changes applied. The layers are ordered newest first. */
+    SortedStore with(List<? extends Layer> changes, long addedEntries) {
+        if (changes.isEmpty()) {
+            return this;
+        }
+        if (changes.size() == 1 && changes.get(0) instanceof Memtable memtable) {
+            StoreEditor editor = edit();
+            for (Cursor<byte[]> cursor = memtable.cursor(KeyRange.all(), false); cursor.next(); ) {
+                editor.write(cursor.key(), cursor.value() == Run.TOMBSTONE ? null : cursor.value());
+            }
+            return new SortedStore(editor.representation(), size + addedEntries);
+        }
+        List<Layer> layers = new ArrayList<>(changes);
+        layers.addAll(representation.advanced(KeyRange.all()).layers());
+        return new SortedStore(new Representation(Memtable.EMPTY, new LayerStack(layers)), size + addedEntries);
+    }
+
+    /** Returns a copy on the heap that another database may own. Takes constant time if there are no runs. */
+    public SortedStore detach() {
+        Representation current = representation;
+        if (!current.stack().layered) {
+            return new SortedStore(Representation.onHeap(current.memtable()), size);
+        }
+        return StoreSpace.HEAP.copy(this, () -> {});
+    }
+
+    /** Returns whether the store has been dumped, so that reading it may access files. */
+    public boolean hasRuns() {
+        return representation.stack().layered;
+    }
+
+    /** Returns the runs that currently hold the content. */
+    public List<Run> runs() {
+        return runsOf(representation.stack().layers());
+    }
+
+    static List<Run> runsOf(List<? extends Layer> layers) {
+        List<Run> runs = new ArrayList<>();
+        for (Layer layer : layers) {
+            if (layer instanceof RunLayer stored) {
+                runs.addAll(stored.runs);
+            }
+        }
+        return runs;
+    }
+
+    /** Returns the estimated size of the memtables, including those that are being dumped. */
+    public long heapBytes() {
+        Representation current = representation;
+        long bytes = current.memtable().heapBytes();
+        for (Layer layer : current.stack().layers()) {
+            bytes += layer instanceof Memtable frozen ? frozen.heapBytes() : 0;
+        }
+        return bytes;
+    }
+
+    /** Estimates the heap bytes that this store and its predecessors retain beyond those of its successor. */
+    public long bytesNotIn(SortedStore newer) {
+        Representation own = representation;
+        Representation other = newer.representation;
+        if (this == newer) {
+            return 0;
+        }
+        return own.stack() != other.stack() && other.stack().layered
+                ? releasedBytes + own.memtable().heapBytes()
+                : releasedBytes + own.memtable().tree().bytesNotIn(other.memtable().tree());
+    }
+
+    /** Replaces the representation with an equivalent one, and directs the other versions of this store to it. */
+    void supersede(Representation current, Representation replacement) {
+        current.stack().setSuccessor(current.memtable(), replacement);
+        releasedBytes = current.memtable().heapBytes();
+        representation = replacement;
+    }
+
+    /** Returns a description of the first violated invariant of the memtable, or null. */
+    public @Nullable String firstProblem() {
+        return TreeCheck.firstProblem(representation.memtable().tree());
+    }
+}

@@ -1,0 +1,153 @@
+package org.tarndb.storage.store;
+
+/** The differences between two stores. Subclasses enumerate the keys that may differ. */
+abstract class StoreDiff implements DiffCursor<byte[]> {
+    private final Runnable cancellationCheck;
+    private int unchanged;
+    byte @Nullable [] before;
+    byte @Nullable [] after;
+
+    private StoreDiff(Runnable cancellationCheck) {
+        this.cancellationCheck = cancellationCheck;
+    }
+
+    static DiffCursor<byte[]> between(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
+        if (!older.stack().layered && !newer.stack().layered) {
+            return Tree.diff(older.memtable().tree(), newer.memtable().tree(), range);
+        }
+        Representation from = older.precedes(newer) ? older.advanced(range) : older;
+        Representation to = newer.precedes(older) ? newer.advanced(range) : newer;
+        return from.stack() == to.stack() ? new OfMemtables(from, to, range, cancellationCheck) : new OfLayers(from, to, range, cancellationCheck);
+    }
+
+    /** Moves to the next key that may differ and sets both values, or returns false at the end. */
+    abstract boolean nextCandidate();
+
+    @Override
+    public boolean next() {
+        while (nextCandidate()) {
+            if (!Arrays.equals(before, after)) {
+                return true;
+            }
+            if (++unchanged % StoreSpace.ENTRIES_BETWEEN_CHECKS == 0) {
+                cancellationCheck.run();
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public byte @Nullable [] before() {
+        return before;
+    }
+
+    @Override
+    public byte @Nullable [] after() {
+        return after;
+    }
+
+    /** Compares two memtables over the same stack. */
+    private static final class OfMemtables extends StoreDiff {
+        private final Representation from;
+        private final DiffCursor<byte[]> candidates;
+
+        OfMemtables(Representation from, Representation to, KeyRange range, Runnable cancellationCheck) {
+            super(cancellationCheck);
+            this.from = from;
+            this.candidates = Tree.diff(from.memtable().tree(), to.memtable().tree(), range);
+        }
+
+        @Override
+        boolean nextCandidate() {
+            if (!candidates.next()) {
+                return false;
+            }
+            before = from.resolve(key(), candidates.before());
+            after = from.resolve(key(), candidates.after());
+            return true;
+        }
+
+        @Override
+        public byte[] key() {
+            return candidates.key();
+        }
+    }
+
+    /** Examines the keys of all memtables and of the runs that only one side has. */
+    private static final class OfLayers extends StoreDiff {
+        private final Cursor<byte[]> candidates;
+        private final AscendingLookup from;
+        private final AscendingLookup to;
+
+        OfLayers(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
+            super(cancellationCheck);
+            List<Layer> olderLayers = older.layers();
+            List<Layer> newerLayers = newer.layers();
+            List<Layer> unshared = without(olderLayers, newerLayers);
+            unshared.addAll(without(newerLayers, olderLayers));
+            this.candidates = merge(unshared, range);
+            this.from = new AscendingLookup(merge(olderLayers, range));
+            this.to = new AscendingLookup(merge(newerLayers, range));
+        }
+
+        private static Cursor<byte[]> merge(List<Layer> layers, KeyRange range) {
+            return new MergeCursor(layers.stream().map(layer -> layer.cursor(range, false)).toList(), false, null);
+        }
+
+        private static List<Layer> without(List<Layer> layers, List<Layer> others) {
+            Set<Run> shared = new HashSet<>(SortedStore.runsOf(others));
+            List<Layer> rest = new ArrayList<>();
+            for (Layer layer : layers) {
+                if (layer instanceof RunLayer stored) {
+                    rest.addAll(RunLayer.of(stored.runs.stream().filter(run -> !shared.contains(run)).toList()));
+                } else {
+                    rest.add(layer);
+                }
+            }
+            return rest;
+        }
+
+        @Override
+        boolean nextCandidate() {
+            if (!candidates.next()) {
+                return false;
+            }
+            before = from.find(candidates);
+            after = to.find(candidates);
+            return true;
+        }
+
+        @Override
+        public byte[] key() {
+            return candidates.key();
+        }
+    }
+
+    /** A lookup of ascending keys, which scans over small gaps and seeks over large ones. */
+    private static final class AscendingLookup {
+        private static final int MAX_SCANNED = 8;
+
+        private final Cursor<byte[]> cursor;
+        private boolean started;
+        private boolean positioned = true;
+
+        AscendingLookup(Cursor<byte[]> cursor) {
+            this.cursor = cursor;
+        }
+
+        byte @Nullable [] find(Cursor<byte[]> target) {
+            for (int scanned = 0; positioned; scanned++) {
+                int order = started ? cursor.compareKey(target) : -1;
+                if (order >= 0) {
+                    return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
+                }
+                if (!started || scanned == MAX_SCANNED) {
+                    cursor.seek(target.key());
+                    started = true;
+                }
+                positioned = cursor.next();
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package org.tarndb.storage.store;
+
+/**
+ * A mutable view for applying a batch of changes to a store. {@link #put} and {@link #remove} look up the previous
+ * value. The other updates read no run, and rely on the caller to know whether the key exists. Not thread-safe.
+ */
+public final class StoreEditor {
+    private final Representation base;
+    private final TreeEditor<byte[]> tree;
+    private long heapBytes;
+    private long size;
+
+    /** The store with the current contents, or null if there have been changes since it was built. */
+    private @Nullable SortedStore built;
+
+    StoreEditor(Representation base, long size) {
+        this.base = base;
+        this.tree = base.memtable().tree().edit();
+        this.heapBytes = base.memtable().heapBytes();
+        this.size = size;
+    }
+
+    StoreEditor(Representation base, SortedStore original) {
+        this(base, original.size());
+        this.built = original;
+    }
+
+    /** Returns the estimated size of the memtable. */
+    public long heapBytes() {
+        return heapBytes;
+    }
+
+    public byte @Nullable [] get(byte[] key) {
+        return base.resolve(key, tree.get(key));
+    }
+
+    /** Maps the key to the value, and returns the previous value or null. */
+    public byte @Nullable [] put(byte[] key, byte[] value) {
+        byte[] previous = base.resolve(key, write(key, value));
+        size += previous == null ? 1 : 0;
+        return previous;
+    }
+
+    /** Removes a key, and returns the previous value or null. */
+    public byte @Nullable [] remove(byte[] key) {
+        byte[] previous = base.stack().layered ? get(key) : write(key, null);
+        if (previous != null && base.stack().layered) {
+            write(key, null);
+        }
+        size -= previous == null ? 0 : 1;
+        return previous;
+    }
+
+    /** Adds a key that is known to be absent. */
+    public void insert(byte[] key, byte[] value) {
+        write(key, value);
+        size++;
+    }
+
+    /** Changes the value of a key that is known to be present. */
+    public void replace(byte[] key, byte[] value) {
+        write(key, value);
+    }
+
+    /** Removes a key that is known to be present. */
+    public void delete(byte[] key) {
+        write(key, null);
+        size--;
+    }
+
+    /** Sets a key, or deletes it if the value is null, and returns its previous entry in the memtable. */
+    byte @Nullable [] write(byte[] key, byte @Nullable [] value) {
+        byte[] entry = value == null && base.stack().mayContain(key) ? Run.TOMBSTONE : value;
+        byte[] previous = entry == null ? tree.remove(key) : tree.put(key, entry);
+        if (previous != entry) {
+            heapBytes += Memtable.entryBytes(key.length, entry) - Memtable.entryBytes(key.length, previous);
+            built = null;
+        }
+        return previous;
+    }
+
+    Representation representation() {
+        return new Representation(new Memtable(tree.build(), heapBytes), base.stack());
+    }
+
+    /** Returns the current contents, or the original store if nothing changed. Later edits do not affect the result. */
+    public SortedStore build() {
+        if (built == null) {
+            built = new SortedStore(representation(), base.stack().layered ? Math.max(0, size) : tree.size());
+        }
+        return built;
+    }
+}

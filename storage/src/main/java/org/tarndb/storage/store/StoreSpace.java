@@ -1,0 +1,138 @@
+package org.tarndb.storage.store;
+
+/**
+ * The place where the stores of one table or index keep large contents: a run directory or the heap. Methods that write
+ * throw DISK_FULL or IO_ERROR, and leave the store's content intact. Thread-safe.
+ */
+public final class StoreSpace {
+    /** Keeps everything on the heap. */
+    public static final StoreSpace HEAP = new StoreSpace(null, () -> null, Long.MAX_VALUE);
+
+    static final int ENTRIES_BETWEEN_CHECKS = 256;
+
+    /** A typical ratio, used to choose run sizes before the data is compressed. */
+    static final int HEAP_BYTES_PER_DISK_BYTE = 4;
+
+    private static final long SMALL_RUN_BYTES = 256 << 10;
+    private static final long MIN_TARGET_BYTES = 16 << 10;
+    private static final long MAX_TARGET_BYTES = 64 << 20;
+
+    /** Compaction replaces a store about one run at a time, so this bounds the extra disk space that it needs. */
+    private static final int RUNS_PER_STORE = 8;
+
+    private final @Nullable RunDirectory directory;
+    private final Supplier<@Nullable KeyCodec> indexKey;
+    private final long memtableBytes;
+
+    /**
+     * Creates a space.
+     *
+     * @param directory the directory for new runs, or null for the heap
+     * @param indexKey returns the codec of the key prefix for Bloom filters, or null for whole keys
+     * @param memtableBytes the database's dump threshold, from which the other sizes are derived
+     */
+    public StoreSpace(@Nullable RunDirectory directory, Supplier<@Nullable KeyCodec> indexKey, long memtableBytes) {
+        this.directory = directory;
+        this.indexKey = indexKey;
+        this.memtableBytes = memtableBytes;
+    }
+
+    public boolean isOnDisk() {
+        return directory != null;
+    }
+
+    public StoreLoader loader() {
+        return new StoreLoader(this, privateHeapBytes());
+    }
+
+    /** Returns the heap size above which a store that is not installed in a version moves to runs. */
+    public long privateHeapBytes() {
+        return isOnDisk() ? memtableBytes / 4 : Long.MAX_VALUE;
+    }
+
+    /** Calls {@link #spill} if the store exceeds {@link #privateHeapBytes}. */
+    public void spillIfLarge(SortedStore store, Runnable cancellationCheck) {
+        if (store.heapBytes() > privateHeapBytes()) {
+            spill(store, cancellationCheck);
+        }
+    }
+
+    /**
+     * Dumps and compacts a store that is not installed in a version, in the calling thread. Other versions of the store
+     * and existing editors are unaffected. Does nothing in a space on the heap.
+     */
+    public void spill(SortedStore store, Runnable cancellationCheck) {
+        if (!isOnDisk() || store.heapBytes() == 0) {
+            return;
+        }
+        store.representation = store.representation.advanced(KeyRange.all()).frozen();
+        dumpFrozen(store, cancellationCheck);
+        for (Compaction next; (next = Compaction.plan(store, this, List.of(), false)) != null; ) {
+            try (Compaction compaction = next) {
+                while (!compaction.isFinished()) {
+                    cancellationCheck.run();
+                    if (compaction.step()) {
+                        compaction.install(List.of(store));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Replaces the store's frozen memtables with runs, and returns their number. */
+    public int dumpFrozen(SortedStore store, Runnable cancellationCheck) {
+        LayerStack stack = store.representation.stack();
+        int dumped = 0;
+        for (Layer layer : stack.layers()) {
+            if (layer instanceof Memtable frozen) {
+                long storeBytes = StoreStatus.of(store).diskBytes() + frozen.heapBytes();
+                try (RunWriter writer = writer(() -> storeBytes)) {
+                    write(frozen.cursor(KeyRange.all(), false), writer, cancellationCheck);
+                    stack.replace(List.of(frozen), RunLayer.of(writer.finish()), false);
+                    dumped++;
+                }
+            }
+        }
+        return dumped;
+    }
+
+    /** Returns a copy of a store that lies entirely in this space. Verifies the checksums of the blocks that it reads. */
+    public SortedStore copy(SortedStore store, Runnable cancellationCheck) {
+        List<Cursor<byte[]>> inputs = new ArrayList<>();
+        for (Layer layer : store.representation.layers()) {
+            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(KeyRange.all()) : layer.cursor(KeyRange.all(), false));
+        }
+        try (StoreLoader loader = new StoreLoader(this, isOnDisk() ? 0 : Long.MAX_VALUE)) {
+            for (Cursor<byte[]> cursor = new MergeCursor(inputs, false, new AtomicLong()); cursor.next(); ) {
+                loader.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), cursor.value());
+                if (loader.size() % ENTRIES_BETWEEN_CHECKS == 0) {
+                    cancellationCheck.run();
+                }
+            }
+            return loader.build();
+        }
+    }
+
+    static void write(Cursor<byte[]> cursor, RunWriter writer, Runnable cancellationCheck) {
+        for (long count = 1; cursor.next(); count++) {
+            writer.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), cursor.value());
+            if (count % ENTRIES_BETWEEN_CHECKS == 0) {
+                cancellationCheck.run();
+            }
+        }
+    }
+
+    RunWriter writer(LongSupplier storeBytes) {
+        return new RunWriter(Objects.requireNonNull(directory), indexKey.get(), () -> targetRunBytes(storeBytes.getAsLong()));
+    }
+
+    long targetRunBytes(long storeBytes) {
+        long minimum = Math.max(MIN_TARGET_BYTES, 4 * smallRunBytes());
+        return Math.min(MAX_TARGET_BYTES, Math.max(minimum, storeBytes / RUNS_PER_STORE));
+    }
+
+    /** Returns the uncompressed size below which compaction combines a run with its neighbors. */
+    long smallRunBytes() {
+        return Math.min(SMALL_RUN_BYTES, Math.max(MIN_TARGET_BYTES / 4, memtableBytes / 16));
+    }
+}

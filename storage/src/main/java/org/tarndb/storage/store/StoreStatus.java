@@ -1,0 +1,35 @@
+package org.tarndb.storage.store;
+
+/**
+ * A monitoring snapshot of a store. Creating it reads no file.
+ *
+ * @param layers the number of layers on disk
+ * @param compactableLayers the number of layers above the first damaged one
+ * @param loadedBytes the estimated heap size of the store on the memory engine
+ * @param compactionDebtBytes the size of the layers that are due for compaction
+ * @param slowedByTombstones whether scans have spent more time on tombstones than a compaction would take
+ */
+public record StoreStatus(long heapBytes, int layers, int compactableLayers, int runs, int damagedRuns, long diskBytes, long tombstones,
+        long loadedBytes, long compactionDebtBytes, boolean slowedByTombstones) {
+    public static StoreStatus of(SortedStore store) {
+        long heapBytes = store.heapBytes();
+        if (!store.hasRuns()) {
+            return new StoreStatus(heapBytes, 0, 0, 0, 0, 0, 0, heapBytes, 0, false);
+        }
+        List<Layer> layers = store.representation.stack().layers();
+        List<Run> runs = SortedStore.runsOf(layers);
+        int damaged = 0;
+        long diskBytes = 0;
+        long tombstones = 0;
+        long loadedBytes = heapBytes;
+        for (Run run : runs) {
+            damaged += run.isDamaged() ? 1 : 0;
+            diskBytes += run.sizeBytes();
+            tombstones += run.tombstones();
+            loadedBytes += Memtable.estimateBytes(run.entries(), run.contentBytes());
+        }
+        CompactionPolicy policy = new CompactionPolicy(store, layer -> false);
+        return new StoreStatus(heapBytes, (int) layers.stream().filter(RunLayer.class::isInstance).count(), policy.candidateCount(), runs.size(), damaged,
+                diskBytes, tombstones, loadedBytes, CompactionPolicy.sizeOf(policy.choose(false)), policy.isSlowedByTombstones());
+    }
+}

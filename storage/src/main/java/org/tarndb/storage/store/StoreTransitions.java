@@ -1,0 +1,57 @@
+package org.tarndb.storage.store;
+
+/**
+ * The changes of representation for stores that are installed in database versions. Only one thread per database may
+ * make them at a time. Readers and writers need no coordination with that thread.
+ */
+public final class StoreTransitions {
+    private StoreTransitions() {}
+
+    /** Moves the memtable into the stack, from where {@link StoreSpace#dumpFrozen} writes it to runs. */
+    public static void freeze(SortedStore store) {
+        advance(store);
+        Representation current = store.representation;
+        if (!current.memtable().isEmpty()) {
+            store.supersede(current, current.frozen());
+        }
+    }
+
+    /** Drops the part of the memtable that another version of the store has frozen. */
+    public static void advance(SortedStore store) {
+        store.representation = store.representation.advanced(KeyRange.all());
+    }
+
+    /** Reads all runs into the memtable. */
+    public static void load(SortedStore store) {
+        advance(store);
+        if (store.hasRuns()) {
+            store.supersede(store.representation, Representation.onHeap(store.detach().representation.memtable()));
+        }
+    }
+
+    /** Returns a store with the same memtable and layers, which later dumps of the original do not affect. */
+    public static SortedStore fork(SortedStore store) {
+        Representation current = store.representation;
+        LayerStack stack = new LayerStack(current.stack().layers(), current.stack().layered);
+        return new SortedStore(new Representation(current.memtable(), stack), store.size());
+    }
+
+    /** Returns the runs that reading or editing any of the stores may need. */
+    public static Set<Run> reachableRuns(Collection<SortedStore> stores) {
+        Set<Run> runs = new HashSet<>();
+        stacksOf(stores).forEach(stack -> runs.addAll(SortedStore.runsOf(stack.layers())));
+        return runs;
+    }
+
+    static Set<LayerStack> stacksOf(Collection<SortedStore> stores) {
+        Set<LayerStack> stacks = new HashSet<>();
+        for (SortedStore store : stores) {
+            LayerStack stack = store.representation.stack();
+            while (stack != null && stacks.add(stack)) {
+                LayerStack.Successor successor = stack.successor();
+                stack = successor == null ? null : successor.target().stack();
+            }
+        }
+        return stacks;
+    }
+}
