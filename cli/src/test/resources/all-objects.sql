@@ -61,5 +61,5 @@ COMMENT ON VIEW a_view IS 'view';
 CREATE TEMPORARY TABLE scratch (n serial);
 
 -- Tarn only
-ALTER TABLE parent SET (synchronous = false);
+ALTER TABLE parent SET (engine = 'memory');
 SET DATABASE RETENTION INTERVAL '1' HOUR;

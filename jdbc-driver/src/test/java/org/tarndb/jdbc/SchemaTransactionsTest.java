@@ -83,7 +83,7 @@ class SchemaTransactionsTest {
                 "DROP SCHEMA empty_one",
                 "DROP SCHEMA s CASCADE",
                 "SET DATABASE RETENTION INTERVAL '1' HOUR",
-                "ALTER TABLE t SET (synchronous = true)"
+                "ALTER TABLE t SET (engine = 'memory')"
             })
     void rollsBackTogetherWithRowChanges(String ddl) throws SQLException {
         List<?> before = state(second);

@@ -136,10 +136,10 @@ class TransactionStatusTest {
             assertState("22023", () -> run(connection, "SET DATABASE RETENTION maybe"));
             assertState("42704", () -> run(connection, "SET DATABASE nothing TRUE"));
             assertState("42704", () -> run(connection, "CREATE TABLE t (a INT) WITH (nothing = 1)"));
-            assertState("22023", () -> run(connection, "CREATE TABLE t (a INT) WITH (synchronous = 7)"));
-            run(connection, "CREATE TABLE t (a INT) WITH (synchronous = TRUE)");
-            assertState("22023", () -> run(connection, "ALTER TABLE t SET (synchronous = 'x')"));
-            assertState("42P01", () -> run(connection, "ALTER TABLE u SET (synchronous = TRUE)"));
+            assertState("22023", () -> run(connection, "CREATE TABLE t (a INT) WITH (engine = 7)"));
+            run(connection, "CREATE TABLE t (a INT) WITH (engine = 'memory')");
+            assertState("22023", () -> run(connection, "ALTER TABLE t SET (engine = 'x')"));
+            assertState("42P01", () -> run(connection, "ALTER TABLE u SET (engine = 'memory')"));
             assertState("22023", () -> column(connection, "SELECT tarn_transaction_status('x')"));
             assertEquals("unknown", status(connection, "99-1"));
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.PublicationDef;
@@ -15,9 +16,12 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalStatistics;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.ActiveTransaction;
@@ -79,7 +83,12 @@ public final class Database implements AutoCloseable {
      * are omitted, because both databases would write to the same location.
      */
     public Database fork(String name, DatabaseOptions options) {
-        DatabaseVersion version = sequences().withCurrentPositions(confirmedVersion());
+        DatabaseVersion version;
+        try (Pin pin = stores().pin()) {
+            version = NamedStore.replaceAll(
+                    sequences().withCurrentPositions(confirmedVersion()),
+                    named -> named.store().detach());
+        }
         for (PublicationDef publication : version.catalog().publications().values()) {
             version = version.withCatalog(version.catalog().withoutPublication(publication.name()));
         }
@@ -104,7 +113,7 @@ public final class Database implements AutoCloseable {
     }
 
     static Database open(Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions) {
-        RecoveredDatabase recovered = RecoveredDatabase.open(env, directory);
+        RecoveredDatabase recovered = RecoveredDatabase.open(env, directory, options.storage());
         try {
             return new Database(DatabaseRuntime.startWriter(recovered, env, options, buildOptions));
         } catch (RuntimeException | Error e) {
@@ -138,7 +147,7 @@ public final class Database implements AutoCloseable {
     }
 
     /**
-     * Begins a transaction. It holds no resources until it writes or is registered.
+     * Begins a transaction. Until it ends, it keeps obsolete runs on disk.
      *
      * @param evaluator evaluates CHECK constraints and column defaults
      */
@@ -218,7 +227,37 @@ public final class Database implements AutoCloseable {
      * @throws TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR or DISK_FULL; an incomplete copy cannot be opened
      */
     public BackupResult backup(Path target, Cancellation cancellation) {
-        return BackupWriter.write(runtime.env, runtime.pipeline.confirmedState(), target, cancellation);
+        try (Pin pin = stores().pin()) {
+            return BackupWriter.write(runtime.env, runtime.pipeline.confirmedState(), target, cancellation);
+        }
+    }
+
+    /** Returns the storage. A caller that reads a version outside a transaction must hold one of its pins. */
+    public StoreManager stores() {
+        return runtime.stores;
+    }
+
+    /** Writes all confirmed changes of LSM tables to runs, and then a checkpoint. Throws DISK_FULL or IO_ERROR. */
+    public void dump() {
+        if (runtime.scheduler != null) {
+            runtime.scheduler.dump();
+        }
+    }
+
+    /** Compacts all tables. */
+    public void compact() {
+        compact(table -> true, Cancellation.never());
+    }
+
+    /**
+     * Merges the runs of the selected tables and their indexes, without blocking writers.
+     *
+     * @throws TarnException DISK_FULL, IO_ERROR, FILE_CORRUPTED or the cancellation error
+     */
+    public void compact(Predicate<TableDef> tables, Cancellation cancellation) {
+        if (runtime.scheduler != null) {
+            runtime.scheduler.compact(tables, cancellation);
+        }
     }
 
     /** Returns the journal counters since the database was opened. They are zero without a journal. */

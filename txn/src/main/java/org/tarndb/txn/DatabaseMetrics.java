@@ -37,6 +37,9 @@ final class DatabaseMetrics {
         if (runtime.journal != null) {
             registerJournal(runtime.journal, metrics);
         }
+        if (runtime.maintenance != null) {
+            runtime.maintenance.registerMetrics(metrics, runtime.pipeline::confirmed);
+        }
         if (runtime.checkpointer != null) {
             runtime.checkpointer.registerMetrics(metrics);
         }

@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import java.time.Duration;
 import org.tarndb.storage.journal.SyncPolicy;
+import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.txn.access.ExternalAccess;
 
 /**
@@ -21,7 +22,8 @@ public record DatabaseOptions(
 
         long checkpointJournalBytes,
         long memoryLimitBytes,
-        ExternalAccess externalAccess) {
+        ExternalAccess externalAccess,
+        StorageOptions storage) {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     public DatabaseOptions {
@@ -49,33 +51,41 @@ public record DatabaseOptions(
                 Duration.ofSeconds(5),
                 64L << 20,
                 Runtime.getRuntime().maxMemory() / 4,
-                ExternalAccess.NONE);
+                ExternalAccess.NONE,
+                StorageOptions.defaults());
     }
 
     public DatabaseOptions withSync(SyncPolicy newSync) {
         return new DatabaseOptions(
-                newSync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                newSync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess, storage);
     }
 
     public DatabaseOptions withLockTimeout(Duration timeout) {
         return new DatabaseOptions(
-                sync, timeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                sync, timeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess, storage);
     }
 
     public DatabaseOptions withLimboTimeout(Duration timeout) {
         return new DatabaseOptions(
-                sync, lockTimeout, timeout, checkpointJournalBytes, memoryLimitBytes, externalAccess);
+                sync, lockTimeout, timeout, checkpointJournalBytes, memoryLimitBytes, externalAccess, storage);
     }
 
     public DatabaseOptions withCheckpointJournalBytes(long bytes) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, bytes, memoryLimitBytes, externalAccess);
+        return new DatabaseOptions(sync, lockTimeout, limboTimeout, bytes, memoryLimitBytes, externalAccess, storage);
     }
 
     public DatabaseOptions withMemoryLimitBytes(long bytes) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, checkpointJournalBytes, bytes, externalAccess);
+        return new DatabaseOptions(
+                sync, lockTimeout, limboTimeout, checkpointJournalBytes, bytes, externalAccess, storage);
     }
 
     public DatabaseOptions withExternalAccess(ExternalAccess access) {
-        return new DatabaseOptions(sync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, access);
+        return new DatabaseOptions(
+                sync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, access, storage);
+    }
+
+    public DatabaseOptions withStorage(StorageOptions newStorage) {
+        return new DatabaseOptions(
+                sync, lockTimeout, limboTimeout, checkpointJournalBytes, memoryLimitBytes, externalAccess, newStorage);
     }
 }

@@ -13,6 +13,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.FileJournal;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalOptions;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -30,6 +32,8 @@ import org.tarndb.txn.indexbuild.RunningBuilds;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.InlineMaintenance;
+import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.recovery.Recovery;
 import org.tarndb.txn.schema.TemporarySchemas;
@@ -52,6 +56,9 @@ final class DatabaseRuntime {
 
     final @Nullable Journal journal;
     final Peers peers = Peers.NONE;
+    final StoreManager stores;
+    final @Nullable StoreMaintenance maintenance;
+    final @Nullable MaintenanceScheduler scheduler;
     final @Nullable Checkpointer checkpointer;
     final @Nullable DatabaseFiles files;
     final List<String> recoveryWarnings;
@@ -82,6 +89,13 @@ final class DatabaseRuntime {
         this.memory = new MemoryAccount(options.memoryLimitBytes());
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
+        this.stores = stored == null
+                ? StoreManager.inMemory(env, options.storage())
+                : stored.maintenance().stores();
+        this.maintenance = stored != null
+                ? stored.maintenance()
+                : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
+        stores.addRoots(history::stores);
         RunningBuilds running = new RunningBuilds();
         this.publications = Snapshots.attach(new PublicationService.Source(
                 name,
@@ -93,7 +107,8 @@ final class DatabaseRuntime {
                 version.csn(),
                 this::confirmedVersion,
                 this::tipCsn,
-                memory));
+                memory,
+                stores));
         this.pipeline = new CommitPipeline(
                 initial, journal, env.clock(), epoch, options.limboTimeout().toNanos(), confirmed -> {
                     history.onConfirmed(confirmed);
@@ -107,7 +122,10 @@ final class DatabaseRuntime {
 
         this.checkpointer = journal == null || stored == null
                 ? null
-                : new Checkpointer(env, pipeline, stored.checkpoints(), journal, options.checkpointJournalBytes());
+                : new Checkpointer(env, pipeline, stored.maintenance(), journal, options.checkpointJournalBytes());
+        this.scheduler = checkpointer != null || maintenance == null
+                ? checkpointer
+                : new InlineMaintenance(env.waits(), pipeline, maintenance);
         LockTable locks = new LockTable(
                 env.clock(),
                 env.waits(),
@@ -116,9 +134,18 @@ final class DatabaseRuntime {
                 files == null
                         ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
                         : SortFiles.in(env.files(), files.temporaryDirectory()),
-                memory);
+                memory,
+                stores);
         this.context = new TransactionContext(
-                env, pipeline, locks, options.lockTimeout().toNanos(), memory, sorts, history, checkpointer);
+                env,
+                pipeline,
+                locks,
+                options.lockTimeout().toNanos(),
+                memory,
+                sorts,
+                history,
+                scheduler,
+                checkpointer == null ? null : checkpointer.throttle());
         this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
         TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
@@ -212,15 +239,10 @@ final class DatabaseRuntime {
     }
 
     private void closeCheckpointer(boolean journalHealthy) {
-        if (checkpointer == null) {
-            return;
-        }
-        try {
-            if (journalHealthy) {
+        try (scheduler) {
+            if (checkpointer != null && journalHealthy) {
                 checkpointer.checkpointBeforeClose();
             }
-        } finally {
-            checkpointer.close();
         }
     }
 

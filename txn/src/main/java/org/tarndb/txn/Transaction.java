@@ -8,6 +8,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.LateForeignKeys;
@@ -33,6 +34,7 @@ public final class Transaction {
 
     private final TransactionContext context;
     private final TransactionState state;
+    private final Pin pin;
     private Durability durability = Durability.DEFAULT;
 
     private boolean registered;
@@ -42,6 +44,7 @@ public final class Transaction {
     Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
+        this.pin = context.stores.pin();
     }
 
     /** Returns the ID, which is unique within the database across restarts. */
@@ -228,18 +231,21 @@ public final class Transaction {
         requireActive();
         LongAdder outcome = context.aborts;
         try {
+            Changes changes = state.changes();
             PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
-                context.afterCommit();
+                pin.close();
+                context.afterCommit(changes);
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());
             }
             outcome = context.commits;
         } finally {
+            pin.close();
             state.releaseMemory();
             count(outcome);
         }
@@ -282,6 +288,7 @@ public final class Transaction {
     /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
     private PendingCommit prepareChanges() {
         context.pipeline.awaitCapacity(context.env.waits());
+        context.throttle(state.changes(), state.abortSignal());
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
@@ -325,6 +332,7 @@ public final class Transaction {
     public void rollback() {
         if (active) {
             end();
+            pin.close();
             state.releaseMemory();
             count(context.aborts);
         }

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -75,7 +75,7 @@ final class UniqueChecks {
 
     private void checkOwn(AddedKey added, Tree<byte[]> own) {
         if (own.size() > 1) {
-            Tree<byte[]> entries = transaction.writeSetIndexes().computableEntries(added.index, own);
+            SortedStore entries = transaction.writeSetIndexes().computableEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
@@ -130,7 +130,7 @@ final class UniqueChecks {
     }
 
     private byte @Nullable [] findInIndex(DatabaseVersion version, AddedKey added, Tree<byte[]> own) {
-        Cursor<byte[]> entries = entries(version, added).cursor(KeyRange.prefix(added.key));
+        Cursor<byte[]> entries = entries(version, added).lookup(added.key);
         while (entries.next()) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
@@ -140,17 +140,17 @@ final class UniqueChecks {
         return null;
     }
 
-    private Tree<byte[]> entries(DatabaseVersion database, AddedKey added) {
+    private SortedStore entries(DatabaseVersion database, AddedKey added) {
         long indexId = added.index.index().id();
         if (transaction.changes().isRewritten(added.table.id())) {
-            return Tree.empty(); // All rows are in the write set.
+            return SortedStore.empty(); // All rows are in the write set.
         }
         TableVersion table = database.table(added.table.id());
         IndexVersion version = table == null ? null : table.index(indexId);
         if (version != null) {
             return version.entries();
         }
-        Tree<byte[]> built = transaction.changes().builtIndexes().get(indexId);
-        return built == null ? Tree.empty() : built;
+        SortedStore built = transaction.changes().builtIndexes().get(indexId);
+        return built == null ? SortedStore.empty() : built;
     }
 }

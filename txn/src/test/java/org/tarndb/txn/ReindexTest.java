@@ -24,9 +24,9 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -70,7 +70,7 @@ class ReindexTest {
     }
 
     /** Commits a change to the index entries without changing the rows. */
-    private void corrupt(UnaryOperator<Tree<byte[]>> change) {
+    private void corrupt(UnaryOperator<SortedStore> change) {
         db.run(
                 "damage",
                 () -> db.database

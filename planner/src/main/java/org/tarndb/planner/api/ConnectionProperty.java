@@ -45,6 +45,9 @@ public enum ConnectionProperty {
             true,
             "5s",
             "How long a commit in a cluster waits for a quorum before it fails with 08007"),
+    DEFAULT_ENGINE("default_engine", true, "auto", "Storage engine of new tables", "auto", "lsm", "memory"),
+    MEMTABLE_SIZE("memtable_size", true, "auto", "Heap size of the changes to LSM tables that triggers a dump"),
+    CACHE_SIZE("cache_size", true, "auto", "Capacity of the block cache for LSM tables"),
     CHECKPOINT_SIZE("checkpoint_size", true, "64MB", "Journal size that triggers a checkpoint"),
     MEMORY_LIMIT(
             "memory_limit",

@@ -16,6 +16,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.IndexBuildListener;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -43,6 +44,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
@@ -133,7 +135,7 @@ public final class DefaultSession implements Session {
     /** Plans a statement. An error does not affect the transaction. */
     PlannedStatement plan(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
-        try {
+        try (Pin pin = engine.database().stores().pin()) {
             return engine.plan(parsed, transaction.view(), context);
         } finally {
             context.close();
@@ -285,6 +287,7 @@ public final class DefaultSession implements Session {
                         : statement.forValues(parameters, cancellation);
         StatementContext context = context(parameters, cancellation);
         context.setCopyStreams(copyInput, copyOutput);
+        Pin pin = pinFor(prepared);
         Result result = null;
         try {
             running = context;
@@ -295,15 +298,31 @@ public final class DefaultSession implements Session {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
             }
+            if (result == null || result.rows() == null || result.rows() instanceof ListRows) {
+                pin.close();
+            }
             if (result == null || result.rows() == null) {
                 context.close();
             }
         }
         Rows rows = result.rows();
+        if (rows != null && pin != Pin.NONE && !(rows instanceof ListRows)) {
+            rows = new RowsWithCleanup(rows, pin::close, true);
+            result = Result.ofRows(rows);
+        }
         // Validating the plan has already opened every table snapshot that the rows will read.
         return rows != null && context.holdsResources()
                 ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
                 : result;
+    }
+
+    /**
+     * Pins the runs that a statement and its result may read. A command without a result reads only in transactions, which have their own pins, and must not hold disk space while it waits for an index build or a compaction.
+     */
+    private Pin pinFor(DefaultPreparedSql prepared) {
+        return prepared.kind() == StatementKind.COMMAND
+                ? Pin.NONE
+                : engine.database().stores().pin();
     }
 
     /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
@@ -365,7 +384,10 @@ public final class DefaultSession implements Session {
     }
 
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
-        CommandPlan plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
+        CommandPlan plan;
+        try (Pin pin = engine.database().stores().pin()) {
+            plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
+        }
         return plan.execute(new CommandSession(this, prepared.parsed(), context));
     }
 

@@ -10,11 +10,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
+import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -53,6 +55,7 @@ record ParsedSettings(
                         settings, ConnectionProperty.SYNC, parseDuration(settings, ConnectionProperty.SYNC_INTERVAL)))
                 .withLockTimeout(parseDuration(settings, ConnectionProperty.LOCK_TIMEOUT))
                 .withLimboTimeout(parseDuration(settings, ConnectionProperty.LIMBO_TIMEOUT))
+                .withStorage(parseStorage(settings))
                 .withCheckpointJournalBytes(parseSize(settings, ConnectionProperty.CHECKPOINT_SIZE))
                 .withMemoryLimitBytes(parseMemoryLimit(settings, ConnectionProperty.MEMORY_LIMIT));
         return new ParsedSettings(
@@ -67,6 +70,27 @@ record ParsedSettings(
                 parseBoolean(settings, ConnectionProperty.CREATE),
                 ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
                         .withStores(settings.storeProperties()));
+    }
+
+    private static StorageOptions parseStorage(ConnectionSettings settings) {
+        StorageOptions storage = StorageOptions.defaults();
+        if (!isAuto(settings, ConnectionProperty.DEFAULT_ENGINE)) {
+            String value = settings.value(ConnectionProperty.DEFAULT_ENGINE);
+            storage = storage.withDefaultEngine(TableEngine.find(value.strip()));
+            if (storage.defaultEngine() == null) {
+                throw invalidValue(ConnectionProperty.DEFAULT_ENGINE, value, "auto, lsm, memory");
+            }
+        }
+        if (!isAuto(settings, ConnectionProperty.MEMTABLE_SIZE)) {
+            storage = storage.withMemtableBytes(parseMemoryLimit(settings, ConnectionProperty.MEMTABLE_SIZE));
+        }
+        return isAuto(settings, ConnectionProperty.CACHE_SIZE)
+                ? storage
+                : storage.withCacheBytes(parseMemoryLimit(settings, ConnectionProperty.CACHE_SIZE));
+    }
+
+    private static boolean isAuto(ConnectionSettings settings, ConnectionProperty property) {
+        return normalize(settings.value(property)).equals("auto");
     }
 
     private static Path parseDirectory(String address) {

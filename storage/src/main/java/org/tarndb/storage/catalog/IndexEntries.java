@@ -7,6 +7,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 
 /**
@@ -17,7 +18,7 @@ import org.tarndb.storage.tree.Cursor;
  */
 public final class IndexEntries {
     /** The entry value in an index without included columns. */
-    public static final byte[] NO_VALUE = new byte[0];
+    public static final byte[] NO_VALUE = SortedStore.NO_VALUE;
 
     private final TableDef table;
     private final IndexDef index;
@@ -64,6 +65,11 @@ public final class IndexEntries {
     /** Returns the layout of entry values, or null if the index has no included columns. */
     public @Nullable RowLayout includedLayout() {
         return included;
+    }
+
+    /** Returns the key codec, or null if obtaining it would compile an expression. */
+    public @Nullable KeyCodec codecIfAvailable() {
+        return columnCodec == null && computed == null ? null : codec();
     }
 
     private ComputedKey computed() {

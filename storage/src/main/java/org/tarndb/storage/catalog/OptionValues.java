@@ -82,6 +82,14 @@ final class OptionValues {
         return interval.toString();
     }
 
+    static String requireEngine(String name, String text) {
+        TableEngine engine = TableEngine.find(text);
+        if (engine == null) {
+            throw invalidValue(name, text, null).withHint("Specify 'lsm' or 'memory'.");
+        }
+        return engine.sqlName();
+    }
+
     static String requireBoolean(String name, String text) {
         return switch (text.toUpperCase(Locale.ROOT)) {
             case "TRUE", "ON" -> "TRUE";

@@ -3,6 +3,7 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -136,6 +137,11 @@ public final class TableDef implements SchemaObject {
 
     public @Nullable String option(TableOption option) {
         return options.get(option.name());
+    }
+
+    /** Returns the engine that the table uses in a database with a run directory. */
+    public TableEngine engine() {
+        return Objects.requireNonNullElse(TableEngine.find(option(TableOption.ENGINE)), TableEngine.LSM);
     }
 
     public TableDef withOptions(SortedMap<String, String> changed) {

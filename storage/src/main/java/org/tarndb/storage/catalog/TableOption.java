@@ -4,11 +4,11 @@ import org.tarndb.storage.error.TarnException;
 
 /** An option of {@code CREATE TABLE ... WITH (name = value)}. */
 public enum TableOption {
-    /** Whether commits that write to the table wait for the quorum. A transaction can override this option. */
-    SYNCHRONOUS {
+    /** The {@link TableEngine}. */
+    ENGINE {
         @Override
         public String validate(String text) {
-            return OptionValues.requireBoolean(name(), text);
+            return OptionValues.requireEngine(name(), text);
         }
     };
 

@@ -12,10 +12,9 @@ import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeCheck;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -129,7 +128,7 @@ public final class TableCheck {
     }
 
     /** Returns whether every entry can be split into an index key and a row key, as the other checks require. */
-    private boolean areReadable(IndexEntries index, Tree<byte[]> entries, Problems problems) {
+    private boolean areReadable(IndexEntries index, SortedStore entries, Problems problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         while (cursor.next()) {
             if (!isReadable(index, cursor.key())) {
@@ -198,7 +197,7 @@ public final class TableCheck {
         }
     }
 
-    private void findDuplicates(IndexEntries index, Tree<byte[]> entries, Problems problems) {
+    private void findDuplicates(IndexEntries index, SortedStore entries, Problems problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         byte[] last = null;
         while (cursor.next()) {
@@ -210,8 +209,8 @@ public final class TableCheck {
         }
     }
 
-    private static void checkStructure(Tree<byte[]> tree, Problems problems) {
-        String problem = TreeCheck.firstProblem(tree);
+    private static void checkStructure(SortedStore tree, Problems problems) {
+        String problem = tree.firstProblem();
         if (problem != null) {
             problems.add("invalid tree structure: " + problem);
         }
@@ -251,10 +250,10 @@ public final class TableCheck {
         private final TableDef referenced;
         private final ReferenceCodec codec;
         /** The referenced table's row tree, or the tree of the referenced unique index. */
-        private final Tree<byte[]> keys;
+        private final SortedStore keys;
 
         private ReferenceCheck(
-                TableDef table, ForeignKeyDef key, TableDef referenced, KeyCodec referencedCodec, Tree<byte[]> keys) {
+                TableDef table, ForeignKeyDef key, TableDef referenced, KeyCodec referencedCodec, SortedStore keys) {
             this.table = table;
             this.key = key;
             this.referenced = referenced;
@@ -265,7 +264,7 @@ public final class TableCheck {
         static CheckResult check(
                 DatabaseVersion version,
                 TableDef table,
-                Tree<byte[]> rows,
+                SortedStore rows,
                 ForeignKeyDef key,
                 Cancellation cancellation) {
             TableDef referenced = version.catalog().table(key.referencedTableId());
@@ -286,7 +285,7 @@ public final class TableCheck {
                     .run(rows, cancellation);
         }
 
-        private CheckResult run(Tree<byte[]> rows, Cancellation cancellation) {
+        private CheckResult run(SortedStore rows, Cancellation cancellation) {
             Problems problems = new Problems();
             Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
             long references = 0;

@@ -1,99 +1,139 @@
 package org.tarndb.storage.checkpoint;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
-import org.tarndb.storage.checkpoint.Manifest.RunEntry;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.format.FileErrors;
-import org.tarndb.storage.run.RunReader;
-import org.tarndb.storage.run.RunSummary;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.store.StoreCodec;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.NamedStore;
+import org.tarndb.storage.version.TableVersion;
 
-/** A complete, durable checkpoint. Its runs remain readable until a newer checkpoint commits. Thread-safe. */
+/** The contents of a checkpoint manifest, whose format is specified in docs/internals/file-format.md. Thread-safe. */
 public final class Checkpoint {
-    private final FileSystem files;
-    private final Path directory;
-    private final Manifest manifest;
-    private final Map<TreeRef, RunEntry> runs = new LinkedHashMap<>();
+    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 2, "checkpoint manifest");
 
-    Checkpoint(FileSystem files, Path directory, Manifest manifest) {
-        this.files = files;
-        this.directory = directory;
-        this.manifest = manifest;
-        for (RunEntry run : manifest.runs()) {
-            runs.put(run.tree(), run);
+    private final long sequence;
+    private final DatabaseVersion version;
+    private final byte[] properties;
+    private final List<Run> runs = new ArrayList<>();
+
+    Checkpoint(long sequence, DatabaseVersion version, byte[] properties) {
+        this.sequence = sequence;
+        this.version = version;
+        this.properties = properties.clone();
+        for (NamedStore named : NamedStore.allOf(version)) {
+            runs.addAll(named.store().runs());
         }
+    }
+
+    long sequence() {
+        return sequence;
     }
 
     /** Returns the CSN of the last commit that the checkpoint includes. */
     public long csn() {
-        return manifest.csn();
+        return version.csn();
     }
 
-    /** Returns a copy of the catalog bytes passed to {@link CheckpointStore#begin}. */
-    public byte[] catalog() {
-        return manifest.catalog().clone();
+    /** Returns the catalog, the stores and the build cursors. */
+    public DatabaseVersion version() {
+        return version;
     }
 
-    /** Returns a copy of the properties passed to {@link CheckpointStore#begin}. */
+    /** Returns a copy of the properties passed to {@link CheckpointStore#write}. */
     public byte[] properties() {
-        return manifest.properties().clone();
+        return properties.clone();
     }
 
-    /** Returns the trees in the order in which they were written. */
-    public Set<TreeRef> trees() {
-        return Collections.unmodifiableSet(runs.keySet());
+    /** Returns the runs that the manifest refers to. A later compaction of the version does not change them. */
+    public List<Run> runs() {
+        return Collections.unmodifiableList(runs);
     }
 
-    public long entries(TreeRef tree) {
-        return run(tree).summary().entries();
-    }
-
-    /** Returns the total size of the run files, excluding the manifest. */
+    /** Returns the total size of the runs. */
     public long sizeBytes() {
-        return runs.values().stream()
-                .mapToLong(run -> run.summary().sizeBytes())
-                .sum();
+        return runs.stream().mapToLong(Run::sizeBytes).sum();
     }
 
-    /** Returns the path of a tree's run file. */
-    public Path file(TreeRef tree) {
-        return directory.resolve(run(tree).fileName());
-    }
-
-    /**
-     * Opens a tree's run. The caller must close the reader.
-     *
-     * @throws TarnException FILE_CORRUPTED if the file is missing, is corrupted or does not match the manifest
-     */
-    public RunReader open(TreeRef tree) {
-        RunEntry run = run(tree);
-        Path path = directory.resolve(run.fileName());
-        if (!files.exists(path)) {
-            throw FileErrors.missing(path, "The latest checkpoint references this file.");
+    byte[] encode(UUID databaseId) {
+        ByteWriter out = new ByteWriter();
+        out.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
+        out.putVarint(sequence).putVarint(csn()).putBytes(properties).putBytes(CatalogCodec.encode(version.catalog()));
+        for (TableDef table : version.catalog().tables()) {
+            TableVersion data = Objects.requireNonNull(version.table(table.id()));
+            StoreCodec.write(out.putVarint(table.id()), data.rows());
+            out.putVarint(table.indexes().size());
+            for (IndexDef definition : table.indexes()) {
+                IndexVersion index = Objects.requireNonNull(data.index(definition.id()));
+                StoreCodec.write(out.putVarint(index.indexId()), index.entries());
+                out.putBoolean(index.isComplete())
+                        .putBytes(Objects.requireNonNullElse(index.cursor().key(), Run.NO_VALUE));
+            }
         }
-        RunReader reader = RunReader.open(files, path);
-        RunSummary found = reader.summary();
-        if (!found.equals(run.summary())) {
-            reader.close();
-            throw FileErrors.corruptedAt(
-                    path, 0, "run does not match the manifest: expected " + run.summary() + ", found " + found);
-        }
-        return reader;
+        return FileSection.encode(SECTION_TYPE, out.toBytes());
     }
 
-    RunEntry run(TreeRef tree) {
-        RunEntry run = runs.get(tree);
-        if (run == null) {
-            throw TarnException.internal("checkpoint at CSN " + csn() + " does not contain " + tree);
+    static Checkpoint read(FileSystem files, Path path, UUID databaseId, long sequence, RunDirectory directory) {
+        String source = "checkpoint manifest \"" + path + "\"";
+        ByteReader in = new ByteReader(readBody(files, path), source);
+        UUID owner = new UUID(in.getLong(), in.getLong());
+        if (!owner.equals(databaseId)) {
+            throw FileErrors.corruptedAt(path, 0, "manifest belongs to database " + owner + ", expected " + databaseId);
         }
-        return run;
+        if (in.getVarint() != sequence) {
+            throw FileErrors.corruptedAt(path, 0, "sequence number does not match the file name");
+        }
+        long csn = in.getVarint();
+        byte[] properties = in.getBytes();
+        DatabaseVersion version =
+                DatabaseVersion.empty().withCatalog(CatalogCodec.decode(in.getBytes(), "catalog in " + source));
+        for (int i = version.catalog().tables().size(); i > 0; i--) {
+            version = version.withTable(in.getVarint(), readTable(in, directory));
+        }
+        in.requireEnd();
+        return new Checkpoint(sequence, version.withCsn(csn), properties);
     }
 
-    Manifest manifest() {
-        return manifest;
+    private static byte[] readBody(FileSystem files, Path path) {
+        try (FileHandle file = files.open(path, OpenMode.READ)) {
+            int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
+            ByteBuffer body = FileSection.body(FileSection.read(SECTION_TYPE, path, file, 0, length));
+            byte[] bytes = new byte[body.remaining()];
+            body.get(bytes);
+            return bytes;
+        }
+    }
+
+    private static TableVersion readTable(ByteReader in, RunDirectory directory) {
+        TableVersion table = TableVersion.empty().withRows(StoreCodec.read(in, directory));
+        for (int i = in.getCount(); i > 0; i--) {
+            table = table.withIndex(new IndexVersion(in.getVarint(), StoreCodec.read(in, directory), readCursor(in)));
+        }
+        return table;
+    }
+
+    private static BuildCursor readCursor(ByteReader in) {
+        boolean complete = in.getBoolean();
+        byte[] key = in.getBytes();
+        return complete ? BuildCursor.END : key.length == 0 ? BuildCursor.START : BuildCursor.at(key);
     }
 }

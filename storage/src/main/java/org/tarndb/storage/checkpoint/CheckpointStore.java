@@ -1,178 +1,171 @@
 package org.tarndb.storage.checkpoint;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.version.DatabaseVersion;
 
 /**
- * The checkpoint directory of a database, which holds the latest checkpoint and at most one in progress.
+ * The manifests of a database. Any thread may read the latest checkpoint, but only one at a time may write.
  *
- * <p>A corrupted latest checkpoint is an error. Falling back to an older one would be unsafe, because the journal
- * records that follow it may have been deleted.
- *
- * <p>Thread-safe.
+ * <p>A corrupted latest manifest is an error. Falling back to an older one would be unsafe, because the journal records
+ * that follow it may have been deleted.
  */
 public final class CheckpointStore {
+    private static final System.Logger LOGGER = System.getLogger(CheckpointStore.class.getName());
+    private static final Pattern MANIFEST = Pattern.compile("(\\d{10,18})\\.manifest(\\.tmp)?");
+
     private final FileSystem files;
     private final Path directory;
     private final UUID databaseId;
+    private final Set<Path> obsolete = new TreeSet<>();
 
-    @GuardedBy("this")
-    private @Nullable Checkpoint latest;
+    /** The runs of manifests whose commit failed but that recovery might still find. */
+    private final Set<Run> uncertainRuns = new HashSet<>();
 
-    @GuardedBy("this")
-    private boolean writing;
+    private volatile @Nullable Checkpoint latest;
 
-    private CheckpointStore(FileSystem files, Path directory, UUID databaseId, @Nullable Checkpoint latest) {
+    private CheckpointStore(FileSystem files, Path directory, UUID databaseId) {
         this.files = files;
         this.directory = directory;
         this.databaseId = databaseId;
-        this.latest = latest;
     }
 
     /**
-     * Opens an existing checkpoint directory without modifying it. Call {@link #removeLeftovers} after recovery
-     * succeeds.
+     * Reads the latest manifest, without reading its runs or modifying the directory. Call {@link #removeLeftovers}
+     * after recovery succeeds.
      *
-     * @throws TarnException FILE_CORRUPTED if the latest manifest is corrupted
+     * @throws TarnException FILE_CORRUPTED if the manifest is corrupted or one of its runs is missing
      */
-    public static CheckpointStore open(Env env, Path directory, UUID databaseId) {
-        FileSystem files = env.files();
+    public static CheckpointStore open(FileSystem files, RunDirectory runs, UUID databaseId) {
         // A killed process may have renamed the latest manifest without syncing the directory. Make the rename durable
         // before anything depends on it, such as the deletion of journal segments.
-        files.syncDirectory(directory);
-        Path latestPath = null;
-        long latestSequence = -1;
-        for (Path path : files.list(directory)) {
-            OptionalLong sequence = CheckpointNames.manifestSequence(path);
-            if (sequence.isPresent() && sequence.getAsLong() > latestSequence) {
-                latestSequence = sequence.getAsLong();
-                latestPath = path;
+        files.syncDirectory(runs.path());
+        CheckpointStore store = new CheckpointStore(files, runs.path(), databaseId);
+        long sequence = 0;
+        for (Path path : files.list(runs.path())) {
+            Matcher name = MANIFEST.matcher(nameOf(path));
+            boolean isManifest = name.matches();
+            if (isManifest && name.group(2) == null) {
+                sequence = Math.max(sequence, Long.parseLong(name.group(1)));
+            }
+            if (isManifest || runs.reserveName(path)) {
+                store.obsolete.add(path);
             }
         }
-        Checkpoint latest = latestPath == null ? null : read(files, latestPath, latestSequence, databaseId);
-        return new CheckpointStore(files, directory, databaseId, latest);
+        if (sequence > 0) {
+            store.readLatest(sequence, runs);
+        }
+        return store;
     }
 
-    private static Checkpoint read(FileSystem files, Path path, long sequence, UUID databaseId) {
-        Manifest manifest = Manifest.read(files, path);
-        if (!manifest.databaseId().equals(databaseId)) {
-            throw FileErrors.corruptedAt(
-                    path, 0, "manifest belongs to database " + manifest.databaseId() + ", expected " + databaseId);
+    private void readLatest(long sequence, RunDirectory runs) {
+        Checkpoint checkpoint = Checkpoint.read(files, manifest(sequence), databaseId, sequence, runs);
+        obsolete.remove(manifest(sequence));
+        for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
+            if (!obsolete.remove(run.path())) {
+                throw FileErrors.missing(run.path(), "The latest checkpoint references this file.");
+            }
         }
-        if (manifest.sequence() != sequence) {
-            throw FileErrors.corruptedAt(
-                    path, 0, "sequence number " + manifest.sequence() + " does not match the file name");
-        }
-        Path directory = path.toAbsolutePath().getParent();
-        if (directory == null) {
-            throw TarnException.internal(path + " has no parent directory");
-        }
-        return new Checkpoint(files, directory, manifest);
+        latest = checkpoint;
     }
 
-    /** Returns the latest committed checkpoint. */
-    public synchronized Optional<Checkpoint> latest() {
+    static String nameOf(Path path) {
+        return String.valueOf(path.getFileName());
+    }
+
+    private Path manifest(long sequence) {
+        return directory.resolve(String.format(Locale.ROOT, "%010d.manifest", sequence));
+    }
+
+    public Optional<Checkpoint> latest() {
         return Optional.ofNullable(latest);
     }
 
+    /** Returns the runs that recovery may need. */
+    public Set<Run> neededRuns() {
+        Set<Run> runs = new HashSet<>(uncertainRuns);
+        latest().ifPresent(checkpoint -> runs.addAll(checkpoint.runs()));
+        return runs;
+    }
+
     /**
-     * Starts a checkpoint. The writer must be committed or closed before the next checkpoint starts.
+     * Durably installs a checkpoint. After a failure, recovery finds either this checkpoint or the previous one.
      *
-     * @param csn the CSN of the version to write; at least that of the latest checkpoint
-     * @param catalog the serialized catalog, stored verbatim
+     * @param version a version without frozen memtables; its other memtables are stored in the manifest
      * @param properties additional metadata, stored verbatim
+     * @throws TarnException DISK_FULL or IO_ERROR
      */
-    public CheckpointWriter begin(long csn, byte[] catalog, byte[] properties) {
-        Checkpoint previous = startWriting();
+    public Checkpoint write(DatabaseVersion version, byte[] properties) {
+        Checkpoint previous = latest;
+        if (previous != null && version.csn() < previous.csn()) {
+            throw TarnException.internal(
+                    "checkpoint CSN " + version.csn() + " is lower than previous checkpoint CSN " + previous.csn());
+        }
+        // After a failure the sequence number is reused, so the rename replaces any uncertain manifest.
+        Checkpoint checkpoint = new Checkpoint(previous == null ? 1 : previous.sequence() + 1, version, properties);
+        Path path = manifest(checkpoint.sequence());
+        Path temporary = directory.resolve(nameOf(path) + ".tmp");
+        obsolete.add(temporary);
         try {
-            if (previous != null && csn < previous.csn()) {
-                throw TarnException.internal(
-                        "checkpoint CSN " + csn + " is lower than previous checkpoint CSN " + previous.csn());
-            }
-            deleteObsoleteFiles(previous);
-            long sequence = previous == null ? 1 : previous.manifest().sequence() + 1;
-            return new CheckpointWriter(
-                    this,
-                    files,
-                    directory,
-                    previous,
-                    new Manifest(databaseId, sequence, csn, properties, catalog, List.of()));
-        } catch (RuntimeException | Error e) {
-            finishWriting(null);
-            throw e;
-        }
-    }
-
-    private synchronized @Nullable Checkpoint startWriting() {
-        if (writing) {
-            throw TarnException.internal("another checkpoint is already in progress");
-        }
-        writing = true;
-        return latest;
-    }
-
-    /** Ends the checkpoint in progress. {@code committed} is null if it was aborted. */
-    synchronized void finishWriting(@Nullable Checkpoint committed) {
-        writing = false;
-        if (committed != null) {
-            latest = committed;
-        }
-    }
-
-    /**
-     * Deletes files left by a crash that the latest checkpoint does not reference. Call once after recovery, while no
-     * checkpoint is in progress.
-     */
-    public void removeLeftovers() {
-        Checkpoint needed = startWriting();
-        try {
-            deleteObsoleteFiles(needed);
-        } finally {
-            finishWriting(null);
-        }
-    }
-
-    /**
-     * Deletes all checkpoint files except those of {@code needed}. Manifests are deleted durably first: a failed commit
-     * may have left a renamed manifest, which must not outlive its runs.
-     */
-    void deleteObsoleteFiles(@Nullable Checkpoint needed) {
-        List<Path> obsolete = obsoleteFiles(needed);
-        List<Path> manifests = obsolete.stream()
-                .filter(path -> CheckpointNames.manifestSequence(path).isPresent())
-                .toList();
-        if (!manifests.isEmpty()) {
-            manifests.forEach(files::delete);
             files.syncDirectory(directory);
+            writeForced(temporary, checkpoint.encode(databaseId));
+            uncertainRuns.addAll(checkpoint.runs());
+            files.rename(temporary, path);
+            files.syncDirectory(directory);
+            latest = checkpoint;
+            uncertainRuns.clear();
+            obsolete.add(manifest(checkpoint.sequence() - 1));
+            return checkpoint;
+        } finally {
+            removeLeftovers();
         }
-        obsolete.stream().filter(path -> !manifests.contains(path)).forEach(files::delete);
+    }
+
+    private void writeForced(Path path, byte[] bytes) {
+        deleteIfExists(path);
+        try (FileHandle file = files.open(path, OpenMode.CREATE)) {
+            file.write(0, bytes, 0, bytes.length);
+            file.force();
+        }
+    }
+
+    private void deleteIfExists(Path path) {
+        if (files.exists(path)) {
+            files.delete(path);
+        }
+    }
+
+    /** Deletes older manifests and the files left by a crash. After a failure, the next checkpoint tries again. */
+    public void removeLeftovers() {
+        for (Path path : obsoleteFiles()) {
+            try {
+                deleteIfExists(path);
+                obsolete.remove(path);
+            } catch (TarnException e) {
+                LOGGER.log(System.Logger.Level.DEBUG, "Could not delete an obsolete checkpoint file", e);
+            }
+        }
     }
 
     /** Returns the files that {@link #removeLeftovers} would delete. */
     public List<Path> obsoleteFiles() {
-        return obsoleteFiles(latest().orElse(null));
-    }
-
-    private List<Path> obsoleteFiles(@Nullable Checkpoint needed) {
-        Set<String> neededNames = new HashSet<>();
-        if (needed != null) {
-            neededNames.add(CheckpointNames.manifest(needed.manifest().sequence()));
-            needed.manifest().runs().forEach(run -> neededNames.add(run.fileName()));
-        }
-        return files.list(directory).stream()
-                .filter(CheckpointNames::isCheckpointFile)
-                .filter(path -> !neededNames.contains(CheckpointNames.nameOf(path)))
-                .toList();
+        return List.copyOf(obsolete);
     }
 }

@@ -146,7 +146,7 @@ public final class DatabaseFiles implements AutoCloseable {
     private static void requireEmpty(FileSystem files, Path directory) {
         boolean empty = !files.exists(directory) || files.isDirectory(directory);
         for (Path entry : files.list(directory)) {
-            String name = CheckpointNames.nameOf(entry);
+            String name = CheckpointStore.nameOf(entry);
             empty &= name.equals(LOCK_NAME)
                     || name.equals(UNFINISHED_NAME)
                     || (Set.of(JOURNAL_NAME, CHECKPOINT_NAME).contains(name)
@@ -220,7 +220,7 @@ public final class DatabaseFiles implements AutoCloseable {
                     .withHint("Delete the directory and repeat the backup.");
         }
         for (Path path : files.list(directory)) {
-            String name = CheckpointNames.nameOf(path);
+            String name = CheckpointStore.nameOf(path);
             if (!CREATION_FILES.contains(name)) {
                 throw new TarnException(
                                 ErrorCode.CANNOT_CONNECT,

@@ -1,8 +1,8 @@
 /**
  * Checkpoints and the layout of the database directory.
  *
- * <p>A checkpoint stores a confirmed database version as one sorted run per tree, plus a manifest that lists the runs.
- * The manifest is renamed into place last, so a crash leaves either the old or the new checkpoint intact.
+ * <p>A checkpoint is a manifest that lists the runs of a confirmed database version. The manifest is renamed into place
+ * after the runs are durable, so a crash leaves either the old or the new checkpoint intact.
  */
 @NullMarked
 package org.tarndb.storage.checkpoint;

@@ -1,5 +1,11 @@
 package org.tarndb.storage.run;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.Varint;
+
 /**
  * A decoded block of sorted entries. Keys are expanded when the block is read, so searches and reverse scans need no
  * restart points. In an index block, each key is the last key of a child, and each value is the number of entries that
@@ -79,7 +85,8 @@ final class Block extends Page {
     }
 
     PageHandle handle(int index, int number) {
-        return PageHandle.read(ByteBuffer.wrap(values).position(valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES));
+        return PageHandle.read(
+                ByteBuffer.wrap(values).position(valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES));
     }
 
     int compare(int index, byte[] key) {

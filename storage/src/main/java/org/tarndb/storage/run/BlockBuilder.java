@@ -1,5 +1,10 @@
 package org.tarndb.storage.run;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.error.TarnException;
+
 /** A reusable encoder for a {@link Block}. Not thread-safe. */
 final class BlockBuilder {
     private byte[] values = new byte[256];
@@ -35,7 +40,9 @@ final class BlockBuilder {
 
     private int requireAscending(byte[] key, int start, int end) {
         int common = Arrays.mismatch(lastKey, 0, lastKeyLength, key, start, end);
-        if (common < 0 || start + common == end || (common < lastKeyLength && Byte.compareUnsigned(lastKey[common], key[start + common]) > 0)) {
+        if (common < 0
+                || start + common == end
+                || (common < lastKeyLength && Byte.compareUnsigned(lastKey[common], key[start + common]) > 0)) {
             throw TarnException.internal("run entry is out of key order");
         }
         return common;

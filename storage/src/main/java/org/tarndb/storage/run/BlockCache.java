@@ -1,5 +1,11 @@
 package org.tarndb.storage.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.Iterator;
+import java.util.LinkedList;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A cache of decoded blocks and filters, bounded in bytes. Thread-safe.
  *

@@ -1,5 +1,8 @@
 package org.tarndb.storage.run;
 
+import net.jpountz.xxhash.XXHash64;
+import net.jpountz.xxhash.XXHashFactory;
+
 /**
  * A blocked Bloom filter with about 1 % false positives. All probes for a key fall into one cache line (F. Putze, P.
  * Sanders and J. Singler, "Cache-, Hash- and Space-Efficient Bloom Filters", 2007).

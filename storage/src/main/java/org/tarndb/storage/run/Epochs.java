@@ -1,5 +1,11 @@
 package org.tarndb.storage.run;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.stream.IntStream;
+
 /** The pin counts for epoch-based reclamation (K. Fraser, "Practical Lock-Freedom", 2004). Any thread may pin. */
 final class Epochs {
     private static final int STRIPES = 8;
@@ -68,7 +74,10 @@ final class Epochs {
 
         @Override
         public void close() {
-            if (!released.getAndSet(true) && epoch.pins.decrementAndGet(counter) == 0 && epoch != current && epoch.isDrained()) {
+            if (!released.getAndSet(true)
+                    && epoch.pins.decrementAndGet(counter) == 0
+                    && epoch != current
+                    && epoch.isDrained()) {
                 onDrained.run();
             }
         }

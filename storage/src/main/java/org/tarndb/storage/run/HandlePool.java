@@ -1,5 +1,17 @@
 package org.tarndb.storage.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
 /**
  * The open handles of run files. A reader borrows a handle, so concurrent reads of one file do not block each other.
  * The number of idle handles is bounded. Thread-safe.

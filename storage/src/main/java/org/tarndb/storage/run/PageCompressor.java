@@ -1,5 +1,9 @@
 package org.tarndb.storage.run;
 
+import java.nio.ByteBuffer;
+import net.jpountz.lz4.LZ4Factory;
+import org.jspecify.annotations.Nullable;
+
 /**
  * LZ4 compression of pages, using neither native code nor {@code Unsafe}. A stored page ends with its uncompressed
  * length, or with 0 if it is not compressed. Not thread-safe.
@@ -11,7 +15,8 @@ final class PageCompressor {
     private byte[] buffer = new byte[0];
 
     /** Returns the compressed page, which is valid until the next call, or null if it saves less than an eighth. */
-    @Nullable ByteBuffer compress(ByteBuffer page) {
+    @Nullable
+    ByteBuffer compress(ByteBuffer page) {
         int length = page.limit();
         if (length > MAX_COMPRESSED_BYTES) {
             return null;

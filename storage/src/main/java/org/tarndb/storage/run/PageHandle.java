@@ -1,5 +1,7 @@
 package org.tarndb.storage.run;
 
+import java.nio.ByteBuffer;
+
 /** The position and CRC-32C of a page in a run file. */
 record PageHandle(int offset, int length, int checksum) {
     static final int BYTES = 3 * Integer.BYTES;

@@ -1,5 +1,21 @@
 package org.tarndb.storage.run;
 
+import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Crc32c;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
+
 /**
  * A non-empty file of sorted entries. A root block points to partitions, each of which has an index block and a Bloom
  * filter for its data blocks. All of these pages are read on demand through the block cache. A damaged page fails the
@@ -102,7 +118,9 @@ public final class Run {
         int partition = root.childFor(key);
         int hits = consecutiveHits;
         byte[] value = null;
-        if (hits == FILTER_BYPASS_HITS || summary.prefixFilter() || filter(root, partition).mayContain(key, 0, key.length)) {
+        if (hits == FILTER_BYPASS_HITS
+                || summary.prefixFilter()
+                || filter(root, partition).mayContain(key, 0, key.length)) {
             Block index = index(root, partition, true);
             Block data = data(index, index.childFor(key), true);
             int entry = data.childFor(key);
@@ -141,12 +159,16 @@ public final class Run {
 
     Block index(Block root, int partition, boolean fillCache) {
         int slot = partition * PARTITION_PAGES;
-        return cached(root.children, slot) instanceof Block index ? index : cache(readIndex(root, partition), root.children, slot, fillCache);
+        return cached(root.children, slot) instanceof Block index
+                ? index
+                : cache(readIndex(root, partition), root.children, slot, fillCache);
     }
 
     private BloomFilter filter(Block root, int partition) {
         int slot = partition * PARTITION_PAGES + 1;
-        return cached(root.children, slot) instanceof BloomFilter filter ? filter : cache(readFilter(root, partition), root.children, slot, true);
+        return cached(root.children, slot) instanceof BloomFilter filter
+                ? filter
+                : cache(readFilter(root, partition), root.children, slot, true);
     }
 
     Block data(Block index, int block, boolean fillCache) {
@@ -198,7 +220,10 @@ public final class Run {
     private ByteBuffer readPage(PageHandle handle) {
         try {
             byte[] stored = directory.read(file, handle.offset(), handle.length());
-            require(Crc32c.of(stored, 0, stored.length) == handle.checksum(), handle.offset(), "checksum mismatch in run block");
+            require(
+                    Crc32c.of(stored, 0, stored.length) == handle.checksum(),
+                    handle.offset(),
+                    "checksum mismatch in run block");
             return PageCompressor.decompress(stored);
         } catch (TarnException e) {
             if (e.code() == ErrorCode.FILE_CORRUPTED) {
@@ -230,9 +255,15 @@ public final class Run {
                 cancellationCheck.run();
                 Block data = readData(index, block);
                 int offset = index.handle(block, 0).offset();
-                require(last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0, offset, "blocks are out of order");
+                require(
+                        last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0,
+                        offset,
+                        "blocks are out of order");
                 last = index.key(block);
-                require(index.entriesBefore(block) == count && data.compare(data.size - 1, last) == 0, offset, "block does not match the index");
+                require(
+                        index.entriesBefore(block) == count && data.compare(data.size - 1, last) == 0,
+                        offset,
+                        "block does not match the index");
                 verifyKeys(data, filter, indexKey, offset);
                 count += data.size;
             }

@@ -1,5 +1,12 @@
 package org.tarndb.storage.run;
 
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+
 /** A cursor over a sorted list of disjoint runs, including their tombstones. It holds one block at a time. */
 public final class RunCursor implements Cursor<byte[]> {
     /** A scan stops adding to the cache after filling this fraction of it, so that it cannot evict the working set. */
@@ -61,7 +68,8 @@ public final class RunCursor implements Cursor<byte[]> {
      *
      * @param limit the key before which to stop, or null
      */
-    public int readWithinBlock(byte @Nullable [] limit, byte @Nullable [][] keys, Object[] values, int offset, int max) {
+    public int readWithinBlock(
+            byte @Nullable [] limit, byte @Nullable [][] keys, Object[] values, int offset, int max) {
         Block current = block();
         int available = high - low;
         if (limit != null) {
@@ -102,7 +110,10 @@ public final class RunCursor implements Cursor<byte[]> {
 
     private void position(byte @Nullable [] target) {
         int number = target == null ? first(runs.size()) : Run.countBefore(runs, target);
-        if (descending && target != null && (number == runs.size() || Arrays.compareUnsigned(runs.get(number).firstKey(), target) > 0)) {
+        if (descending
+                && target != null
+                && (number == runs.size()
+                        || Arrays.compareUnsigned(runs.get(number).firstKey(), target) > 0)) {
             number--;
         }
         enterRun(number, target);

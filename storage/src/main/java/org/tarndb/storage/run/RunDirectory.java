@@ -1,5 +1,24 @@
 package org.tarndb.storage.run;
 
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.sort.SortFiles;
+
 /**
  * The run files of one database: their names, handles and lifetime. Thread-safe, but only one thread at a time may
  * sweep or close the directory.
@@ -75,22 +94,14 @@ public final class RunDirectory {
 
     RunFile file(long number) {
         String digits = Long.toString(number);
-        return new RunFile(number, path.resolve("0".repeat(Math.max(0, NAME_DIGITS - digits.length())) + digits + ".run"), false);
+        return new RunFile(
+                number, path.resolve("0".repeat(Math.max(0, NAME_DIGITS - digits.length())) + digits + ".run"), false);
     }
 
     RunFile newFile() {
         requireOpen();
         long number = lastNumber.incrementAndGet();
         return temporary == null ? file(number) : new RunFile(number, temporary.reservePath(), true);
-    }
-
-    /** Hard-links a run of another directory on the same volume into this one. The link is not durable yet. */
-    public Run link(Run foreign) {
-        RunFile file = newFile();
-        while (!files.link(foreign.path(), file.path)) {
-            file = newFile();
-        }
-        return register(new Run(this, file, foreign.summary));
     }
 
     /** Makes a run subject to sweeps. Returns the existing object if the file is already registered. */

@@ -1,5 +1,9 @@
 package org.tarndb.storage.run;
 
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
 /** The state of a run's file. It refers to the {@link Run} only weakly, so that an unreachable run can be deleted. */
 final class RunFile {
     final long number;
@@ -10,7 +14,8 @@ final class RunFile {
     volatile boolean closed;
 
     /** Set before the file is registered with its directory. */
-    @Nullable WeakReference<Run> run;
+    @Nullable
+    WeakReference<Run> run;
 
     /** The number of grace periods begun since a root last referred to the run. Confined to the sweeping thread. */
     int gracePeriods;

@@ -1,5 +1,14 @@
 package org.tarndb.storage.run;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.format.FileSection;
+
 /** A sequential writer for one run file. Not thread-safe. */
 final class RunFileWriter {
     /** The size at which a data block or an index block ends. Small blocks keep uncached point reads cheap. */
@@ -77,7 +86,8 @@ final class RunFileWriter {
     }
 
     private static void addChild(BlockBuilder parent, byte[] lastKey, int entriesBefore, PageHandle... pages) {
-        ByteBuffer value = ByteBuffer.allocate(Integer.BYTES + pages.length * PageHandle.BYTES).putInt(entriesBefore);
+        ByteBuffer value = ByteBuffer.allocate(Integer.BYTES + pages.length * PageHandle.BYTES)
+                .putInt(entriesBefore);
         for (PageHandle page : pages) {
             page.write(value);
         }
@@ -127,7 +137,11 @@ final class RunFileWriter {
         endBlock(true);
         PageHandle rootPage = writePage(root.finish(), false);
         flush(true);
-        return new Run(directory, file, new RunSummary(firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, rootPage));
+        return new Run(
+                directory,
+                file,
+                new RunSummary(
+                        firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, rootPage));
     }
 
     void abort() {

@@ -1,5 +1,8 @@
 package org.tarndb.storage.run;
 
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+
 /**
  * The metadata of a run, which the manifest stores so that opening a database reads no run.
  *
@@ -8,9 +11,22 @@ package org.tarndb.storage.run;
  * @param prefixFilter whether the filters contain index keys instead of whole entry keys
  * @param root the last page of the file, whose checksum covers all other checksums
  */
-record RunSummary(byte[] firstKey, byte[] lastKey, int entries, int tombstones, long contentBytes, boolean prefixFilter, PageHandle root) {
+record RunSummary(
+        byte[] firstKey,
+        byte[] lastKey,
+        int entries,
+        int tombstones,
+        long contentBytes,
+        boolean prefixFilter,
+        PageHandle root) {
     static RunSummary read(ByteReader in) {
-        return new RunSummary(in.getBytes(), in.getBytes(), in.getInt(), in.getInt(), in.getVarint(), in.getBoolean(),
+        return new RunSummary(
+                in.getBytes(),
+                in.getBytes(),
+                in.getInt(),
+                in.getInt(),
+                in.getVarint(),
+                in.getBoolean(),
                 new PageHandle(in.getInt(), in.getInt(), (int) in.getVarint()));
     }
 

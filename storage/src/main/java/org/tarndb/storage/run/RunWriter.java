@@ -1,5 +1,11 @@
 package org.tarndb.storage.run;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.KeyCodec;
+
 /** A writer that splits sorted entries into runs of bounded size. Methods throw DISK_FULL or IO_ERROR. Not thread-safe. */
 public final class RunWriter implements AutoCloseable {
     private final RunDirectory directory;

@@ -1,5 +1,18 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunWriter;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+
 /**
  * A merge of consecutive layers into one, performed in small steps. Not thread-safe.
  *
@@ -47,8 +60,11 @@ public final class Compaction implements AutoCloseable {
      * @param running the compactions whose inputs must be left alone
      * @param all whether to merge as many layers as possible
      */
-    public static @Nullable Compaction plan(SortedStore store, StoreSpace space, Collection<Compaction> running, boolean all) {
-        List<RunLayer> inputs = new CompactionPolicy(store, layer -> running.stream().anyMatch(other -> other.inputs.contains(layer))).choose(all);
+    public static @Nullable Compaction plan(
+            SortedStore store, StoreSpace space, Collection<Compaction> running, boolean all) {
+        List<RunLayer> inputs = new CompactionPolicy(
+                        store, layer -> running.stream().anyMatch(other -> other.inputs.contains(layer)))
+                .choose(all);
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
 
@@ -103,7 +119,8 @@ public final class Compaction implements AutoCloseable {
         Run run = pending.element();
         reusesRun = isReusable(run);
         KeyRange range = new KeyRange(position, false, reusesRun ? run.firstKey() : run.lastKey(), !reusesRun);
-        return new MergeCursor(inputs.stream().map(layer -> layer.uncachedCursor(range)).toList(), false, null);
+        return new MergeCursor(
+                inputs.stream().map(layer -> layer.uncachedCursor(range)).toList(), false, null);
     }
 
     private boolean isReusable(Run run) {
@@ -111,7 +128,9 @@ public final class Compaction implements AutoCloseable {
         return run.contentBytes() >= space.smallRunBytes()
                 && !(atBottom && run.tombstones() > 0)
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0
-                && inputs.stream().allMatch(layer -> layer.runs.contains(run) || !layer.uncachedCursor(range).next());
+                && inputs.stream()
+                        .allMatch(layer -> layer.runs.contains(run)
+                                || !layer.uncachedCursor(range).next());
     }
 
     private boolean endSlice() {
@@ -122,7 +141,8 @@ public final class Compaction implements AutoCloseable {
             writer().endRun();
             output.add(run);
         }
-        return pending.isEmpty() || (oldest().runs.contains(run) && writer().currentBytes() >= space.targetRunBytes(storeBytes) / 4);
+        return pending.isEmpty()
+                || (oldest().runs.contains(run) && writer().currentBytes() >= space.targetRunBytes(storeBytes) / 4);
     }
 
     private RunLayer oldest() {
@@ -135,7 +155,9 @@ public final class Compaction implements AutoCloseable {
         output.sort(KEY_ORDER);
         finished = pending.isEmpty();
         List<Run> runs = new ArrayList<>(output);
-        oldest().runs.stream().filter(run -> Arrays.compareUnsigned(run.firstKey(), position) > 0).forEach(runs::add);
+        oldest().runs.stream()
+                .filter(run -> Arrays.compareUnsigned(run.firstKey(), position) > 0)
+                .forEach(runs::add);
         List<RunLayer> replacement = new ArrayList<>(inputs.subList(0, finished ? 0 : inputs.size() - 1));
         replacement.addAll(RunLayer.of(runs));
         for (LayerStack stack : StoreTransitions.stacksOf(stores)) {

@@ -1,5 +1,10 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.tarndb.storage.tree.KeyRange;
+
 /**
  * The choice of the layers to compact in one store. Layers of similar size are merged, as in RocksDB's universal
  * compaction. The exact entry count of a store also tells how many entries are obsolete, so the oldest layer is
@@ -58,7 +63,8 @@ final class CompactionPolicy {
     }
 
     boolean isSlowedByTombstones() {
-        return reachesBottom && representation.stack().skippedTombstones.get() > Math.max(MIN_SKIPPED_TOMBSTONES, liveEntries);
+        return reachesBottom
+                && representation.stack().skippedTombstones.get() > Math.max(MIN_SKIPPED_TOMBSTONES, liveEntries);
     }
 
     /** Returns consecutive layers to merge, newest first, or an empty list. */
@@ -75,7 +81,8 @@ final class CompactionPolicy {
         }
         // Sequential inserts produce disjoint layers, which are joined without rewriting them.
         for (int i = 1; i < candidates.size(); i++) {
-            if (candidates.get(i).isBefore(candidates.get(i - 1)) || candidates.get(i - 1).isBefore(candidates.get(i))) {
+            if (candidates.get(i).isBefore(candidates.get(i - 1))
+                    || candidates.get(i - 1).isBefore(candidates.get(i))) {
                 return candidates.subList(i - 1, i + 1);
             }
         }
@@ -88,7 +95,8 @@ final class CompactionPolicy {
         long obsolete = stored - liveEntries - undumpedEntries;
         // The obsolete entries may be much larger than average. Assume that they resemble their replacements.
         double newerEntryBytes = (double) (sizeOf(candidates) - bottom.sizeBytes) / (stored - bottom.entries);
-        return obsolete * LIVE_PER_OBSOLETE > liveEntries || obsolete * newerEntryBytes * LIVE_PER_OBSOLETE > bottom.sizeBytes;
+        return obsolete * LIVE_PER_OBSOLETE > liveEntries
+                || obsolete * newerEntryBytes * LIVE_PER_OBSOLETE > bottom.sizeBytes;
     }
 
     /** Returns the largest number of newest layers of which the oldest is not larger than the others together. */

@@ -1,5 +1,9 @@
 package org.tarndb.storage.store;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+
 /** An immutable set of entries and tombstones that overrides the layers below it. Compared by reference. */
 sealed interface Layer permits Memtable, RunLayer {
     /** Returns the key's value, a tombstone, or null if the layer has no entry for the key. */

@@ -1,5 +1,12 @@
 package org.tarndb.storage.store;
 
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The part of a store below its memtable, shared by all versions of the store between two dumps. Its content never
  * changes, but dumps and compactions replace its layers with equivalent ones. Thread-safe.
@@ -33,7 +40,8 @@ final class LayerStack {
         return layers;
     }
 
-    @Nullable Successor successor() {
+    @Nullable
+    Successor successor() {
         return successor;
     }
 

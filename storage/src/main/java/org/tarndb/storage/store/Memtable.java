@@ -1,5 +1,10 @@
 package org.tarndb.storage.store;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+
 /** A layer on the heap, with its estimated size. */
 record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
     static final Memtable EMPTY = new Memtable(Tree.empty(), 0);
@@ -19,7 +24,9 @@ record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
 
     /** Returns the estimated heap size of an entry, or 0 if the value is null. */
     static long entryBytes(int keyLength, byte @Nullable [] value) {
-        return value == null ? 0 : (long) ENTRY_BYTES + keyLength + (value.length == 0 ? 0 : VALUE_BYTES + value.length);
+        return value == null
+                ? 0
+                : (long) ENTRY_BYTES + keyLength + (value.length == 0 ? 0 : VALUE_BYTES + value.length);
     }
 
     static long estimateBytes(long entries, long contentBytes) {

@@ -1,5 +1,14 @@
 package org.tarndb.storage.store;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunCursor;
+import org.tarndb.storage.tree.Cursor;
+
 /** A cursor that merges layers. For each key, it returns the entry of the newest layer. */
 final class MergeCursor implements Cursor<byte[]> {
     /** Shorter sequences of tombstones are not reported. */

@@ -1,5 +1,14 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+
 /** One way to hold the content of a store: a memtable over a stack of older layers. */
 record Representation(Memtable memtable, LayerStack stack) {
     static Representation onHeap(Memtable memtable) {

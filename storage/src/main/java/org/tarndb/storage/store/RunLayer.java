@@ -1,5 +1,13 @@
 package org.tarndb.storage.store;
 
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunCursor;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+
 /** A layer on disk: a non-empty list of runs with ascending, disjoint key ranges. */
 final class RunLayer implements Layer {
     final List<Run> runs;
@@ -25,7 +33,9 @@ final class RunLayer implements Layer {
 
     private @Nullable Run runFor(byte[] key) {
         int number = Run.countBefore(runs, key);
-        return number < runs.size() && Arrays.compareUnsigned(runs.get(number).firstKey(), key) <= 0 ? runs.get(number) : null;
+        return number < runs.size() && Arrays.compareUnsigned(runs.get(number).firstKey(), key) <= 0
+                ? runs.get(number)
+                : null;
     }
 
     @Override

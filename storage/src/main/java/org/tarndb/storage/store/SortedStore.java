@@ -1,5 +1,16 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.tree.TreeCheck;
+
 /**
  * An immutable sorted map of byte strings: the rows of a table or the entries of an index, on either engine. An update
  * returns a new store. Dumps and compactions change only how a store holds its content, so two references to the same
@@ -107,7 +118,10 @@ public final class SortedStore {
     public boolean isNear(SortedStore other) {
         Representation left = representation;
         Representation right = other.representation;
-        return left.stack() == right.stack() || !(left.stack().layered || right.stack().layered) || left.precedes(right) || right.precedes(left);
+        return left.stack() == right.stack()
+                || !(left.stack().layered || right.stack().layered)
+                || left.precedes(right)
+                || right.precedes(left);
     }
 
     public SortedStore put(byte[] key, byte[] value) {
@@ -124,7 +138,8 @@ public final class SortedStore {
 
     public StoreEditor edit() {
         // A stack identifies the versions of one store, so unrelated stores must not share that of the empty store.
-        return new StoreEditor(this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all()), this);
+        return new StoreEditor(
+                this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all()), this);
     }
 
     /** Returns the union with a store that has never held a key of this one. Runs are shared, not copied. */
@@ -197,7 +212,8 @@ public final class SortedStore {
         }
         return own.stack() != other.stack() && other.stack().layered
                 ? releasedBytes + own.memtable().heapBytes()
-                : releasedBytes + own.memtable().tree().bytesNotIn(other.memtable().tree());
+                : releasedBytes
+                        + own.memtable().tree().bytesNotIn(other.memtable().tree());
     }
 
     /** Replaces the representation with an equivalent one, and directs the other versions of this store to it. */

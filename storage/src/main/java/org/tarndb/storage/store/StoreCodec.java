@@ -1,5 +1,15 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+
 /** The encoding of a store in a manifest: its size, its memtable and references to its runs. */
 public final class StoreCodec {
     private StoreCodec() {}
@@ -17,18 +27,20 @@ public final class StoreCodec {
         Tree<byte[]> memtable = representation.memtable().tree();
         out.putVarint(memtable.size());
         for (Cursor<byte[]> cursor = memtable.cursor(KeyRange.all()); cursor.next(); ) {
-            out.putBytes(cursor.key()).putBoolean(cursor.value() == Run.TOMBSTONE).putBytes(cursor.value());
+            out.putBytes(cursor.key())
+                    .putBoolean(cursor.value() == Run.TOMBSTONE)
+                    .putBytes(cursor.value());
         }
     }
 
-    /** Reads a store, calling {@code runReader} for each reference to a run. */
-    public static SortedStore read(ByteReader in, Function<ByteReader, Run> runReader) {
+    /** Reads a store without accessing its runs. */
+    public static SortedStore read(ByteReader in, RunDirectory directory) {
         long size = in.getVarint();
         List<Layer> layers = new ArrayList<>();
         for (int layer = in.getCount(); layer > 0; layer--) {
             List<Run> runs = new ArrayList<>();
             for (int run = in.getCount(); run > 0; run--) {
-                runs.add(runReader.apply(in));
+                runs.add(Run.read(in, directory));
             }
             layers.addAll(RunLayer.of(runs));
         }

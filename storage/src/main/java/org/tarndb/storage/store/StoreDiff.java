@@ -1,5 +1,17 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+
 /** The differences between two stores. Subclasses enumerate the keys that may differ. */
 abstract class StoreDiff implements DiffCursor<byte[]> {
     private final Runnable cancellationCheck;
@@ -11,13 +23,16 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         this.cancellationCheck = cancellationCheck;
     }
 
-    static DiffCursor<byte[]> between(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
+    static DiffCursor<byte[]> between(
+            Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
         if (!older.stack().layered && !newer.stack().layered) {
             return Tree.diff(older.memtable().tree(), newer.memtable().tree(), range);
         }
         Representation from = older.precedes(newer) ? older.advanced(range) : older;
         Representation to = newer.precedes(older) ? newer.advanced(range) : newer;
-        return from.stack() == to.stack() ? new OfMemtables(from, to, range, cancellationCheck) : new OfLayers(from, to, range, cancellationCheck);
+        return from.stack() == to.stack()
+                ? new OfMemtables(from, to, range, cancellationCheck)
+                : new OfLayers(from, to, range, cancellationCheck);
     }
 
     /** Moves to the next key that may differ and sets both values, or returns false at the end. */
@@ -91,7 +106,8 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         }
 
         private static Cursor<byte[]> merge(List<Layer> layers, KeyRange range) {
-            return new MergeCursor(layers.stream().map(layer -> layer.cursor(range, false)).toList(), false, null);
+            return new MergeCursor(
+                    layers.stream().map(layer -> layer.cursor(range, false)).toList(), false, null);
         }
 
         private static List<Layer> without(List<Layer> layers, List<Layer> others) {
@@ -99,7 +115,9 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
             List<Layer> rest = new ArrayList<>();
             for (Layer layer : layers) {
                 if (layer instanceof RunLayer stored) {
-                    rest.addAll(RunLayer.of(stored.runs.stream().filter(run -> !shared.contains(run)).toList()));
+                    rest.addAll(RunLayer.of(stored.runs.stream()
+                            .filter(run -> !shared.contains(run))
+                            .toList()));
                 } else {
                     rest.add(layer);
                 }

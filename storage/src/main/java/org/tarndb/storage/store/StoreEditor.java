@@ -1,5 +1,9 @@
 package org.tarndb.storage.store;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.TreeEditor;
+
 /**
  * A mutable view for applying a batch of changes to a store. {@link #put} and {@link #remove} look up the previous
  * value. The other updates read no run, and rely on the caller to know whether the key exists. Not thread-safe.

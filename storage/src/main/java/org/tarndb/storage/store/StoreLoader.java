@@ -1,5 +1,13 @@
 package org.tarndb.storage.store;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunWriter;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.tree.TreeBuilder;
+
 /**
  * A bulk loader for entries or changes in strictly ascending key order. It builds a tree and, in a space on disk,
  * switches to writing runs once the tree is large. Methods throw DISK_FULL or IO_ERROR. Not thread-safe.

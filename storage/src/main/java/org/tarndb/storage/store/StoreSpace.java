@@ -1,5 +1,18 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.run.RunWriter;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+
 /**
  * The place where the stores of one table or index keep large contents: a run directory or the heap. Methods that write
  * throw DISK_FULL or IO_ERROR, and leave the store's content intact. Thread-safe.
@@ -100,7 +113,10 @@ public final class StoreSpace {
     public SortedStore copy(SortedStore store, Runnable cancellationCheck) {
         List<Cursor<byte[]>> inputs = new ArrayList<>();
         for (Layer layer : store.representation.layers()) {
-            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(KeyRange.all()) : layer.cursor(KeyRange.all(), false));
+            inputs.add(
+                    layer instanceof RunLayer runs
+                            ? runs.uncachedCursor(KeyRange.all())
+                            : layer.cursor(KeyRange.all(), false));
         }
         try (StoreLoader loader = new StoreLoader(this, isOnDisk() ? 0 : Long.MAX_VALUE)) {
             for (Cursor<byte[]> cursor = new MergeCursor(inputs, false, new AtomicLong()); cursor.next(); ) {
@@ -123,7 +139,8 @@ public final class StoreSpace {
     }
 
     RunWriter writer(LongSupplier storeBytes) {
-        return new RunWriter(Objects.requireNonNull(directory), indexKey.get(), () -> targetRunBytes(storeBytes.getAsLong()));
+        return new RunWriter(
+                Objects.requireNonNull(directory), indexKey.get(), () -> targetRunBytes(storeBytes.getAsLong()));
     }
 
     long targetRunBytes(long storeBytes) {

@@ -1,5 +1,8 @@
 package org.tarndb.storage.store;
 
+import java.util.List;
+import org.tarndb.storage.run.Run;
+
 /**
  * A monitoring snapshot of a store. Creating it reads no file.
  *
@@ -9,8 +12,17 @@ package org.tarndb.storage.store;
  * @param compactionDebtBytes the size of the layers that are due for compaction
  * @param slowedByTombstones whether scans have spent more time on tombstones than a compaction would take
  */
-public record StoreStatus(long heapBytes, int layers, int compactableLayers, int runs, int damagedRuns, long diskBytes, long tombstones,
-        long loadedBytes, long compactionDebtBytes, boolean slowedByTombstones) {
+public record StoreStatus(
+        long heapBytes,
+        int layers,
+        int compactableLayers,
+        int runs,
+        int damagedRuns,
+        long diskBytes,
+        long tombstones,
+        long loadedBytes,
+        long compactionDebtBytes,
+        boolean slowedByTombstones) {
     public static StoreStatus of(SortedStore store) {
         long heapBytes = store.heapBytes();
         if (!store.hasRuns()) {
@@ -29,7 +41,16 @@ public record StoreStatus(long heapBytes, int layers, int compactableLayers, int
             loadedBytes += Memtable.estimateBytes(run.entries(), run.contentBytes());
         }
         CompactionPolicy policy = new CompactionPolicy(store, layer -> false);
-        return new StoreStatus(heapBytes, (int) layers.stream().filter(RunLayer.class::isInstance).count(), policy.candidateCount(), runs.size(), damaged,
-                diskBytes, tombstones, loadedBytes, CompactionPolicy.sizeOf(policy.choose(false)), policy.isSlowedByTombstones());
+        return new StoreStatus(
+                heapBytes,
+                (int) layers.stream().filter(RunLayer.class::isInstance).count(),
+                policy.candidateCount(),
+                runs.size(),
+                damaged,
+                diskBytes,
+                tombstones,
+                loadedBytes,
+                CompactionPolicy.sizeOf(policy.choose(false)),
+                policy.isSlowedByTombstones());
     }
 }

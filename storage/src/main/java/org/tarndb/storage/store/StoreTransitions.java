@@ -1,5 +1,11 @@
 package org.tarndb.storage.store;
 
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.KeyRange;
+
 /**
  * The changes of representation for stores that are installed in database versions. Only one thread per database may
  * make them at a time. Readers and writers need no coordination with that thread.
@@ -25,7 +31,9 @@ public final class StoreTransitions {
     public static void load(SortedStore store) {
         advance(store);
         if (store.hasRuns()) {
-            store.supersede(store.representation, Representation.onHeap(store.detach().representation.memtable()));
+            store.supersede(
+                    store.representation,
+                    Representation.onHeap(store.detach().representation.memtable()));
         }
     }
 

@@ -1,5 +1,8 @@
 package org.tarndb.storage.tree;
 
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An ascending or descending cursor over a key range. It starts before the first entry and does not need to be closed.
  * The arrays that it returns must not be modified. Not thread-safe.
@@ -22,7 +25,8 @@ public interface Cursor<V> {
 
     /** Compares the current keys of two cursors. */
     default int compareKey(Cursor<?> other) {
-        return Arrays.compareUnsigned(keyBytes(), keyStart(), keyEnd(), other.keyBytes(), other.keyStart(), other.keyEnd());
+        return Arrays.compareUnsigned(
+                keyBytes(), keyStart(), keyEnd(), other.keyBytes(), other.keyStart(), other.keyEnd());
     }
 
     /**

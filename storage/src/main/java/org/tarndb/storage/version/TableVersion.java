@@ -2,17 +2,17 @@ package org.tarndb.storage.version;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 
 /** The rows of a table and the entries of its indexes in one version. Immutable. */
 public final class TableVersion {
     private static final IndexVersion[] NO_INDEXES = {};
-    private static final TableVersion EMPTY = new TableVersion(Tree.empty(), NO_INDEXES);
+    private static final TableVersion EMPTY = new TableVersion(SortedStore.empty(), NO_INDEXES);
 
-    private final Tree<byte[]> rows;
+    private final SortedStore rows;
     private final IndexVersion[] indexes;
 
-    private TableVersion(Tree<byte[]> rows, IndexVersion[] indexes) {
+    private TableVersion(SortedStore rows, IndexVersion[] indexes) {
         this.rows = rows;
         this.indexes = indexes;
     }
@@ -22,7 +22,7 @@ public final class TableVersion {
     }
 
     /** Returns the tree that maps row keys to encoded rows. */
-    public Tree<byte[]> rows() {
+    public SortedStore rows() {
         return rows;
     }
 
@@ -40,7 +40,7 @@ public final class TableVersion {
         return null;
     }
 
-    public TableVersion withRows(Tree<byte[]> changed) {
+    public TableVersion withRows(SortedStore changed) {
         return changed == rows ? this : new TableVersion(changed, indexes);
     }
 

@@ -16,7 +16,7 @@ import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -57,14 +57,14 @@ class TableCheckTest {
 
     /** Returns a table with rows (1, 10), (2, NULL) and (3, NULL). The BUILDING index covers the first two. */
     private static TableVersion validTable() {
-        Tree<byte[]> rows = Tree.<byte[]>empty()
+        SortedStore rows = SortedStore.empty()
                 .put(key(1), row(1, 10L))
                 .put(key(2), row(2, null))
                 .put(key(3), row(3, null));
-        Tree<byte[]> upTo2 = Tree.<byte[]>empty()
+        SortedStore upTo2 = SortedStore.empty()
                 .put(entry(1, 10L), IndexEntries.NO_VALUE)
                 .put(entry(2, null), IndexEntries.NO_VALUE);
-        Tree<byte[]> all = upTo2.put(entry(3, null), IndexEntries.NO_VALUE);
+        SortedStore all = upTo2.put(entry(3, null), IndexEntries.NO_VALUE);
         return TableVersion.empty()
                 .withRows(rows)
                 .withIndex(new IndexVersion(2, all, BuildCursor.END))
@@ -95,7 +95,7 @@ class TableCheckTest {
         return found;
     }
 
-    private static TableVersion withEntries(long id, Tree<byte[]> entries) {
+    private static TableVersion withEntries(long id, SortedStore entries) {
         return validTable().withIndex(version(validTable(), id).withEntries(entries));
     }
 
@@ -130,7 +130,7 @@ class TableCheckTest {
 
     @Test
     void reportsMissingAndOrphanEntries() {
-        Tree<byte[]> entries = version(validTable(), 2).entries();
+        SortedStore entries = version(validTable(), 2).entries();
         assertProblem("UNIQ", "has no entry", withEntries(2, entries.remove(entry(1, 10L))));
         assertProblem("UNIQ", "4 entries for 3 rows", withEntries(2, entries.put(entry(9, 9L), IndexEntries.NO_VALUE)));
         assertProblem(
@@ -141,7 +141,7 @@ class TableCheckTest {
 
     @Test
     void reportsMalformedEntries() {
-        Tree<byte[]> entries = version(validTable(), 2).entries();
+        SortedStore entries = version(validTable(), 2).entries();
         for (byte[] garbage : new byte[][] {{}, {1}, {1, 2, 3}, {2}, {2, 0}}) {
             assertProblem("UNIQ", "is malformed", withEntries(2, entries.put(garbage, IndexEntries.NO_VALUE)));
         }

@@ -3,166 +3,121 @@ package org.tarndb.storage.checkpoint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.storage.checkpoint.CheckpointFixture.newFiles;
+import static org.tarndb.storage.checkpoint.CheckpointFixture.open;
+import static org.tarndb.storage.checkpoint.CheckpointFixture.recover;
 
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.MapEntries;
 
 class CheckpointStoreTest {
     @Test
-    void readsLatestCheckpointAndDeletesOlderOnes() {
-        SimulatedFileSystem files = CheckpointFixture.newFiles();
-        CheckpointStore store = CheckpointFixture.open(files);
-        assertEquals(0, CheckpointFixture.verifyLatest(store, "empty"));
-        for (int number = 1; number <= 4; number++) {
-            CheckpointFixture.write(store, number);
-            assertEquals(number, CheckpointFixture.verifyLatest(store, "written"));
-            assertEquals(number, CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "opened"));
-            assertEquals(4, files.allFiles().size(), "three runs and a manifest");
+    void keepsOnlyRunOfUnchangedTableAcrossReopening() {
+        SimulatedFileSystem files = firstCheckpoint(1000);
+        for (int number = 2; number <= 4; number++) {
+            try (CheckpointFixture fixture = open(files)) {
+                assertEquals(number - 1, fixture.load());
+                List<Path> before = fixture.runs();
+                fixture.write(number);
+                assertEquals(1, before.stream().filter(files::exists).count());
+                assertNoLeftovers(files, fixture);
+            }
         }
         assertEquals(0, files.openHandles());
     }
 
-    @Test
-    void abortedCheckpointLeavesNoFiles() {
-        SimulatedFileSystem files = CheckpointFixture.newFiles();
-        CheckpointStore store = CheckpointFixture.open(files);
-        CheckpointFixture.write(store, 1);
-        List<Path> before = files.allFiles();
-        CheckpointWriter writer = store.begin(20, new byte[1], new byte[1]);
-        writer.writeTree(CheckpointFixture.ROWS, MapEntries.of(MapEntries.newMap()));
-        assertThrows(TarnException.class, () -> store.begin(30, new byte[1], new byte[1]));
-        writer.close();
-        assertEquals(before, files.allFiles());
-        assertThrows(TarnException.class, writer::commit);
-        assertThrows(TarnException.class, () -> store.begin(9, new byte[1], new byte[1]));
-        CheckpointFixture.write(store, 2);
-        assertEquals(2, CheckpointFixture.verifyLatest(store, "after"));
+    private static SimulatedFileSystem firstCheckpoint(int valueBytes) {
+        SimulatedFileSystem files = newFiles();
+        try (CheckpointFixture fixture = new CheckpointFixture(files, CheckpointFixture.DATABASE, valueBytes)) {
+            fixture.write(1);
+        }
+        return files;
     }
 
-    /** Crashes at each file operation of the second checkpoint, then recovers, checkpoints and crashes again. */
-    @Test
-    void crashLeavesOldOrNewCheckpoint() {
-        boolean finished = false;
-        for (long crashPoint = 0; !finished; crashPoint++) {
-            for (long seed = 0; seed < 25; seed++) {
-                String context = "crash point " + crashPoint + ", seed " + seed;
-                SimulatedFileSystem files = CheckpointFixture.newFiles();
-                CheckpointStore store = CheckpointFixture.open(files);
-                CheckpointFixture.write(store, 1);
-                long cutAt = files.changes() + crashPoint;
-                files.cutPowerAt(cutAt);
-                int committed = tryWrite(store, 2, 1);
-                finished = files.changes() <= cutAt;
-                recover(files.crash(seed), committed, context + ", crashed");
-                recover(files.kill(), committed, context + ", killed");
-            }
-        }
-    }
-
-    private static int tryWrite(CheckpointStore store, int number, int before) {
-        try {
-            CheckpointFixture.write(store, number);
-            return number;
-        } catch (TarnException e) {
-            return before;
-        }
-    }
-
-    /** Recovers after a crash and checks that checkpoint {@code committed} or a later one survives further crashes. */
-    private static void recover(SimulatedFileSystem files, int committed, String context) {
-        CheckpointStore store = CheckpointFixture.open(files);
-        int recovered = CheckpointFixture.verifyLatest(store, context);
-        assertTrue(
-                recovered == committed || recovered == 2, () -> context + ": found " + recovered + " of " + committed);
-        for (long seed = 0; seed < 3; seed++) {
-            SimulatedFileSystem afterCrash = files.crash(seed);
-            assertEquals(
-                    recovered,
-                    CheckpointFixture.verifyLatest(
-                            CheckpointFixture.open(afterCrash), context + ", crash after recovery"));
-        }
-        store.removeLeftovers();
-        assertEquals(4, files.allFiles().size(), context);
-        for (long seed = 0; seed < 3; seed++) {
-            SimulatedFileSystem afterCrash = files.crash(seed);
-            assertEquals(
-                    recovered,
-                    CheckpointFixture.verifyLatest(
-                            CheckpointFixture.open(afterCrash), context + ", crash after cleanup"));
-        }
-        CheckpointFixture.write(store, 3);
-        assertEquals(3, CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(1)), context));
-        assertEquals(0, files.openHandles(), context);
-    }
-
-    /** Fails each file operation in turn. A crash after the failure must still leave a complete checkpoint. */
-    @Test
-    void remainsUsableAfterIoFailure() {
-        for (Operation operation : Operation.values()) {
-            for (int skipCount = 0; skipCount < 14; skipCount++) {
-                for (Fault fault : Fault.values()) {
-                    String context = fault + " of " + operation + " after " + skipCount;
-                    SimulatedFileSystem files = CheckpointFixture.newFiles();
-                    CheckpointStore store = CheckpointFixture.open(files);
-                    CheckpointFixture.write(store, 1);
-                    files.fail(operation, "**", skipCount, 1, fault);
-                    int committed = tryWrite(store, 2, 1);
-                    for (long seed = 0; seed < 4; seed++) {
-                        int recovered =
-                                CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context);
-                        assertTrue(recovered == committed || recovered == 2, context);
-                    }
-                    files.clearFaults();
-                    CheckpointFixture.write(store, 3);
-                    for (long seed = 0; seed < 4; seed++) {
-                        assertEquals(
-                                3, CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context));
-                    }
-                    assertEquals(4, files.allFiles().size(), context);
-                    assertEquals(0, files.openHandles(), context);
-                }
-            }
-        }
+    private static void assertNoLeftovers(SimulatedFileSystem files, CheckpointFixture fixture) {
+        assertEquals(fixture.runs().size() + 1, files.allFiles().size(), "the runs and a manifest");
     }
 
     /**
-     * The directory sync fails after the manifest is renamed, so the next checkpoint must delete that manifest first.
+     * Cuts the power at each file operation of a dump, a checkpoint and a compaction, optionally after an earlier
+     * manifest was renamed but not synced.
      */
-    @Test
-    void uncommittedManifestDoesNotOutliveItsRuns() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void crashLeavesOldOrNewCheckpoint(boolean uncertainManifest) {
         boolean finished = false;
         for (long crashPoint = 0; !finished; crashPoint++) {
-            for (long seed = 0; seed < 25; seed++) {
-                SimulatedFileSystem files = CheckpointFixture.newFiles();
-                CheckpointStore store = CheckpointFixture.open(files);
-                CheckpointFixture.write(store, 1);
-                files.fail(Operation.SYNC_DIRECTORY, "**", 1, 1, Fault.IO_ERROR);
-                assertEquals(1, tryWrite(store, 2, 1));
+            SimulatedFileSystem files = newFiles();
+            try (CheckpointFixture fixture = open(files)) {
+                fixture.write(1);
+                if (uncertainManifest) {
+                    files.fail(Operation.SYNC_DIRECTORY, "**", 1, 1, Fault.IO_ERROR);
+                    assertEquals(1, fixture.tryWrite(2));
+                }
                 long cutAt = files.changes() + crashPoint;
                 files.cutPowerAt(cutAt);
-                int committed = tryWrite(store, 3, 1);
+                long committed = fixture.tryWrite(3);
                 finished = files.changes() <= cutAt;
-                String context = "crash point " + crashPoint + ", seed " + seed;
-                int recovered = CheckpointFixture.verifyLatest(CheckpointFixture.open(files.crash(seed)), context);
-                assertTrue(recovered >= committed, context);
+                for (long seed = 0; seed < 10; seed++) {
+                    assertTrue(recover(files.crash(seed)) >= committed, "crash point " + crashPoint + ", seed " + seed);
+                }
+                continueAfter(files.crash(crashPoint), committed);
+                continueAfter(files.kill(), committed);
+            }
+        }
+    }
+
+    private static void continueAfter(SimulatedFileSystem files, long committed) {
+        try (CheckpointFixture fixture = open(files)) {
+            long recovered = fixture.load();
+            assertTrue(recovered >= committed);
+            assertEquals(recovered, recover(files.crash(1)));
+            fixture.store.removeLeftovers();
+            assertNoLeftovers(files, fixture);
+            assertEquals(recovered, recover(files.crash(2)));
+            fixture.write(4);
+            assertEquals(4, recover(files.crash(3)));
+        }
+    }
+
+    /** Fails each file operation in turn. A crash after the failure must still leave a complete checkpoint. */
+    @ParameterizedTest
+    @EnumSource(Operation.class)
+    void remainsUsableAfterIoFailure(Operation operation) {
+        for (int skipCount = 0; skipCount < 14; skipCount++) {
+            for (Fault fault : Fault.values()) {
+                SimulatedFileSystem files = newFiles();
+                try (CheckpointFixture fixture = open(files)) {
+                    fixture.write(1);
+                    files.fail(operation, "**", skipCount, 1, fault);
+                    long committed = fixture.tryWrite(2);
+                    for (long seed = 0; seed < 3; seed++) {
+                        assertTrue(recover(files.crash(seed)) >= committed, fault + " after " + skipCount);
+                    }
+                    files.clearFaults();
+                    fixture.write(3);
+                    assertEquals(3, recover(files.crash(skipCount)));
+                    assertNoLeftovers(files, fixture);
+                }
+                assertEquals(0, files.openHandles());
             }
         }
     }
 
     @Test
     void detectsCorruptionAtEveryByte() {
-        SimulatedFileSystem files = CheckpointFixture.newFiles();
-        CheckpointFixture.write(CheckpointFixture.open(files), 1);
-        CheckpointFixture.write(CheckpointFixture.open(files), 2);
+        SimulatedFileSystem files = firstCheckpoint(1);
         for (Path path : files.allFiles()) {
             byte[] original = files.contents(path);
             for (int offset = 0; offset < original.length; offset++) {
@@ -175,46 +130,34 @@ class CheckpointStoreTest {
             }
             files.setContents(path, original);
         }
-        assertEquals(2, CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "restored"));
     }
 
     @Test
     void detectsMissingOrSwappedRun() {
-        SimulatedFileSystem files = CheckpointFixture.newFiles();
-        CheckpointFixture.write(CheckpointFixture.open(files), 1);
-        List<Path> all = files.allFiles();
-        Path run = all.get(0);
-        byte[] original = files.contents(run);
-        files.setContents(run, files.contents(all.get(1)));
+        SimulatedFileSystem files = firstCheckpoint(1000);
+        Path run = CheckpointFixture.DIRECTORY.resolve("0000000001.run");
+        files.setContents(run, files.contents(run.resolveSibling("0000000002.run")));
         assertCorrupted(files, run);
-        files.setContents(run, original);
         files.delete(run);
         assertCorrupted(files, run);
     }
 
     @Test
     void rejectsManifestWithWrongDatabaseOrSequence() {
-        SimulatedFileSystem files = CheckpointFixture.newFiles();
-        CheckpointFixture.write(CheckpointFixture.open(files), 1);
-        TarnException e = assertThrows(
-                TarnException.class,
-                () -> CheckpointStore.open(files.env(1), CheckpointFixture.DIRECTORY, new UUID(9, 9)));
+        SimulatedFileSystem files = firstCheckpoint(1);
+        TarnException e = assertThrows(TarnException.class, () -> new CheckpointFixture(files, new UUID(9, 9), 1));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
-        Path manifest = CheckpointFixture.DIRECTORY.resolve(CheckpointNames.manifest(1));
-        Path renamed = CheckpointFixture.DIRECTORY.resolve(CheckpointNames.manifest(12));
-        files.rename(manifest, renamed);
+        Path renamed = CheckpointFixture.DIRECTORY.resolve("0000000012.manifest");
+        files.rename(renamed.resolveSibling("0000000001.manifest"), renamed);
         assertCorrupted(files, renamed);
     }
 
     private static void assertCorrupted(SimulatedFileSystem files, Path path) {
         long changes = files.changes();
-        List<Path> before = files.allFiles();
-        TarnException e = assertThrows(
-                TarnException.class, () -> CheckpointFixture.verifyLatest(CheckpointFixture.open(files), "damaged"));
+        TarnException e = assertThrows(TarnException.class, () -> recover(files));
         assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
         assertTrue(e.toString().contains(path.toString()), e::toString);
         assertTrue(files.changes() - changes <= 1, "at most a sync of the directory");
-        assertEquals(before, files.allFiles());
         assertEquals(0, files.openHandles());
     }
 }

@@ -1,79 +1,84 @@
 package org.tarndb.storage.run;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.storage.store.StoreFixture.key;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Locale;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.StoreFixture;
+import org.tarndb.storage.type.SqlType;
 
 class RunTest {
     private static final Path DIRECTORY = Path.of("/db/checkpoint").toAbsolutePath();
-    private static final Path FILE = DIRECTORY.resolve("a.run");
     private static final Pattern OFFSET = Pattern.compile("at offset (\\d+)");
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
+    private final BlockCache cache = new BlockCache(128 << 10);
+    private final RunDirectory directory = new RunDirectory(files, DIRECTORY, null, cache);
 
     RunTest() {
         files.createDirectories(DIRECTORY);
     }
 
-    @Test
-    void roundTripsRandomMaps() {
-        for (long seed = 0; seed < 30; seed++) {
-            Random random = new Random(seed);
-            NavigableMap<byte[], byte[]> model = randomMap(random);
-            RunSummary written = write(model);
-            String context = "seed " + seed;
-            try (RunReader reader = RunReader.open(files, FILE)) {
-                assertEquals(written, reader.summary(), context);
-                assertEquals(model.size(), reader.summary().entries(), context);
-                assertEquals(files.contents(FILE).length, reader.summary().sizeBytes(), context);
-                assertTrue(MapEntries.contentEquals(model, MapEntries.readAll(reader.cursor())), context);
-                if (!model.isEmpty()) {
-                    assertArrayEquals(model.firstKey(), reader.firstKey(), context);
-                    assertArrayEquals(model.lastKey(), reader.lastKey(), context);
-                }
-                checkSeeks(reader, model, random, context);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 70, 900, 4000, 15_000})
+    void roundTripsRandomMaps(int entries) {
+        Random random = new Random(entries);
+        NavigableMap<byte[], byte[]> model = StoreFixture.newMap();
+        while (model.size() < entries) {
+            int length = random.nextInt(300) == 0 ? random.nextInt(90_000) : random.nextInt(20);
+            byte[] value = random.nextBoolean() ? new byte[length] : StoreFixture.randomBytes(random, length);
+            model.put(randomKey(random), random.nextInt(9) == 0 ? Run.TOMBSTONE : value);
+        }
+        for (long targetBytes : new long[] {9000, Long.MAX_VALUE}) {
+            List<Run> runs = write(model, null, targetBytes);
+            for (Run run : runs) {
+                run.verify(null, () -> {});
+                assertEquals(files.contents(run.path()).length, run.sizeBytes());
             }
-            assertEquals(0, files.openHandles(), context);
+            model.forEach((key, value) -> assertArrayEquals(
+                    value, runs.get(Run.countBefore(runs, key)).get(key)));
+            for (int i = 0; i < 20; i++) {
+                StoreFixture.assertRandomScan(
+                        model,
+                        (range, descending) -> new RunCursor(runs, range, descending, true),
+                        random,
+                        () -> randomKey(random));
+                byte[] key = randomKey(random);
+                assertEquals(
+                        model.headMap(key).size(),
+                        runs.stream().mapToLong(run -> run.rank(key, false)).sum());
+                assertTrue(cache.sizeBytes() <= cache.capacityBytes());
+            }
         }
-    }
-
-    private static void checkSeeks(
-            RunReader reader, NavigableMap<byte[], byte[]> model, Random random, String context) {
-        for (int i = 0; i < 10; i++) {
-            byte[] key = randomKey(random);
-            byte[] existing = model.ceilingKey(key);
-            byte[] from = random.nextBoolean() || existing == null ? key : existing;
-            NavigableMap<byte[], byte[]> tail = model.tailMap(from, true);
-            assertTrue(MapEntries.contentEquals(tail, MapEntries.readAll(reader.cursorFrom(from))), context);
-        }
-    }
-
-    private static NavigableMap<byte[], byte[]> randomMap(Random random) {
-        NavigableMap<byte[], byte[]> map = MapEntries.newMap();
-        int entries = random.nextInt(4) == 0 ? random.nextInt(3) : random.nextInt(4000);
-        for (int i = 0; i < entries; i++) {
-            int length = random.nextInt(200) == 0 ? random.nextInt(90_000) : random.nextInt(40);
-            byte[] value = new byte[random.nextInt(4) == 0 ? 0 : length];
-            random.nextBytes(value);
-            map.put(randomKey(random), value);
-        }
-        return map;
+        directory.close(List.of());
+        assertEquals(0, files.openHandles());
+        assertEquals(0, cache.sizeBytes());
     }
 
     /** Generates keys that include long common prefixes, empty keys and bytes above 127. */
@@ -85,101 +90,117 @@ class RunTest {
         return key;
     }
 
-    @Test
-    void detectsBitFlipsAndTruncation() {
-        NavigableMap<byte[], byte[]> small = MapEntries.newMap();
-        for (int i = 0; i < 9; i++) {
-            small.put(("key" + i).getBytes(UTF_8), new byte[i]);
-        }
-        write(small);
-        assertDetectsCorruption(1);
-
-        NavigableMap<byte[], byte[]> large = MapEntries.newMap();
-        for (int i = 0; i < 3000; i++) {
-            large.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[30]);
-        }
-        write(large);
-        assertDetectsCorruption(401);
-    }
-
-    private void assertDetectsCorruption(int stride) {
-        byte[] original = files.contents(FILE);
+    @ParameterizedTest
+    @CsvSource({"9, 1", "3000, 101"})
+    void detectsBitFlipsAndTruncation(int entries, int stride) {
+        Run run = evenKeys(entries, Long.MAX_VALUE).get(0);
+        byte[] original = files.contents(run.path());
         for (int position = 0; position < original.length; position += stride) {
             byte[] corrupted = original.clone();
             corrupted[position] ^= (byte) (1 << (position % 8));
-            assertCorrupted(corrupted, "flipped byte " + position + " of " + original.length);
-        }
-        for (int length = 0; length < original.length; length += stride) {
-            assertCorrupted(Arrays.copyOf(original, length), "truncated to " + length);
+            assertCorrupted(run, corrupted);
+            assertCorrupted(run, Arrays.copyOf(original, position));
         }
     }
 
-    private void assertCorrupted(byte[] content, String context) {
-        files.setContents(FILE, content);
-        TarnException e = assertThrows(TarnException.class, this::readAll, context);
-        assertEquals(ErrorCode.FILE_CORRUPTED, e.code(), context);
-        assertTrue(e.toString().contains(FILE.toString()), e::toString);
+    private void assertCorrupted(Run run, byte[] content) {
+        files.setContents(run.path(), content);
+        TarnException e = assertThrows(TarnException.class, () -> run.verify(null, () -> {}));
+        assertEquals(ErrorCode.FILE_CORRUPTED, e.code());
+        assertTrue(e.toString().contains(run.path().toString()), e::toString);
         Matcher offset = OFFSET.matcher(e.toString());
-        assertTrue(offset.find() && Long.parseLong(offset.group(1)) <= content.length, e::toString);
-        assertEquals(0, files.openHandles());
-    }
-
-    private void readAll() {
-        try (RunReader reader = RunReader.open(files, FILE)) {
-            MapEntries.readAll(reader.cursor());
-        }
+        assertTrue(offset.find() && Long.parseLong(offset.group(1)) <= run.sizeBytes(), e::toString);
     }
 
     @Test
     void rejectsKeysOutOfOrder() {
-        try (RunWriter writer = RunWriter.create(files, FILE)) {
-            writer.add(new byte[] {1}, new byte[0]);
-            writer.add(new byte[] {(byte) 0x80}, new byte[0]);
+        try (RunWriter writer = new RunWriter(directory, null, () -> Long.MAX_VALUE)) {
+            writer.add(new byte[] {(byte) 0x80}, 0, 1, Run.NO_VALUE);
             for (byte[] key : new byte[][] {{(byte) 0x80}, {2}, {}}) {
-                TarnException e = assertThrows(TarnException.class, () -> writer.add(key, new byte[0]));
+                TarnException e = assertThrows(TarnException.class, () -> writer.add(key, 0, key.length, Run.NO_VALUE));
                 assertEquals(ErrorCode.INTERNAL_ERROR, e.code());
             }
         }
     }
 
     @Test
-    void fingerprintDependsOnContents() {
-        NavigableMap<byte[], byte[]> map = MapEntries.newMap();
-        for (int i = 0; i < 5000; i++) {
-            map.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[20]);
+    void lookupsReadAtMostOneDataBlock() {
+        Run run = evenKeys(20_000, Long.MAX_VALUE).get(0);
+        assertNotNull(run.get(key(12_346)));
+        assertEquals(1, directory.cacheMisses());
+        long operations = files.operations();
+        assertNotNull(run.get(key(12_346)));
+        assertEquals(operations, files.operations());
+        for (int i = 0; i < 10_000; i++) {
+            assertNull(run.get(key(2 * i + 1)));
         }
-        RunSummary first = write(map);
-        assertEquals(first, write(map));
-        map.put("02500".getBytes(UTF_8), "another value of 20b".getBytes(UTF_8));
-        assertNotEquals(first.fingerprint(), write(map).fingerprint());
+        assertTrue(directory.cacheHits() + directory.cacheMisses() < 200, "false positives");
     }
 
     @Test
-    void seekReadsOneBlock() {
-        NavigableMap<byte[], byte[]> map = MapEntries.newMap();
-        for (int i = 0; i < 20_000; i++) {
-            map.put(String.format(Locale.ROOT, "%05d", i).getBytes(UTF_8), new byte[50]);
+    void filtersIndexKeysIncludingNull() {
+        KeyCodec codec = KeyCodec.of(List.of(new KeyPart(SqlType.BIGINT, true, true, true)), List.of(0));
+        NavigableMap<byte[], byte[]> model = StoreFixture.newMap();
+        for (int i = 0; i < 30_000; i++) {
+            model.put(IndexEntries.join(codec.encode(i < 3 ? null : (Object) (i / 3 * 2L)), key(i)), Run.NO_VALUE);
         }
-        write(map);
-        try (RunReader reader = RunReader.open(files, FILE)) {
-            long before = files.operations();
-            EntrySource cursor = reader.cursorFrom("12345".getBytes(UTF_8));
-            assertTrue(cursor.next());
-            assertEquals("12345", new String(cursor.key(), UTF_8));
-            assertEquals(1, files.operations() - before);
-            assertFalse(reader.cursorFrom("2".getBytes(UTF_8)).next());
-        }
+        Run run = write(model, codec, Long.MAX_VALUE).get(0);
+        run.verify(codec, () -> {});
+        model.keySet().forEach(entry -> assertTrue(run.mayContainIndexKey(Arrays.copyOf(entry, codec.length(entry)))));
+        assertTrue(LongStream.range(0, 10_000)
+                        .filter(i -> run.mayContainIndexKey(codec.encode(2 * i + 1)))
+                        .count()
+                < 200);
+        // For any other key prefix, the filters are malformed.
+        TarnException e = assertThrows(TarnException.class, () -> run.verify(KeyCodec.ROW_ID, () -> {}));
+        assertTrue(e.toString().contains("Bloom filter"), e::toString);
     }
 
-    private RunSummary write(NavigableMap<byte[], byte[]> map) {
-        if (files.exists(FILE)) {
-            files.delete(FILE);
+    /** The hash function is part of the file format. The expected values are those of the reference XXH64. */
+    @Test
+    void hashesWithXxh64() {
+        assertEquals(0xEF46DB3751D8E999L, BloomFilter.hash(new byte[0], 0, 0));
+        assertEquals(0x44BC2CF5AD770999L, BloomFilter.hash(new byte[] {0, 'a', 'b', 'c'}, 1, 4));
+    }
+
+    @Test
+    void boundsOpenFiles() {
+        List<Run> runs = evenKeys(2 * HandlePool.MAX_IDLE_HANDLES, 1);
+        runs.forEach(run -> assertNotNull(run.get(run.firstKey())));
+        assertEquals(HandlePool.MAX_IDLE_HANDLES, files.openHandles());
+    }
+
+    @Test
+    void deletesRunAfterItsLastReader() {
+        Pin writer = directory.pin();
+        Run run = evenKeys(10, Long.MAX_VALUE).get(0);
+        directory.sweep(Set::of);
+        // The writer installs the run in a version that a reader obtains but no sweep sees.
+        Pin reader = directory.pin();
+        writer.close();
+        directory.sweep(Set::of);
+        assertNotNull(run.get(key(0)));
+        try (Pin later = directory.pin()) {
+            reader.close();
+            directory.sweep(Set::of);
         }
-        try (RunWriter writer = RunWriter.create(files, FILE)) {
-            EntrySource source = MapEntries.of(map);
-            while (source.next()) {
-                writer.add(source.key(), source.value());
-            }
+        assertFalse(files.exists(run.path()));
+        assertEquals(
+                ErrorCode.VERSION_NOT_AVAILABLE,
+                assertThrows(TarnException.class, () -> run.get(key(0))).code());
+    }
+
+    private List<Run> evenKeys(int count, long targetBytes) {
+        NavigableMap<byte[], byte[]> map = StoreFixture.newMap();
+        for (int i = 0; i < count; i++) {
+            map.put(key(2 * i), new byte[i % 50]);
+        }
+        return write(map, null, targetBytes);
+    }
+
+    private List<Run> write(Map<byte[], byte[]> map, @Nullable KeyCodec indexKey, long targetBytes) {
+        try (RunWriter writer = new RunWriter(directory, indexKey, () -> targetBytes)) {
+            map.forEach((key, value) -> writer.add(key, 0, key.length, value));
             return writer.finish();
         }
     }

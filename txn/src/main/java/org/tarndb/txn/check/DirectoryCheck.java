@@ -1,7 +1,6 @@
 package org.tarndb.txn.check;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
@@ -9,16 +8,16 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.checkpoint.TreeRef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalEnd;
 import org.tarndb.storage.journal.JournalReader;
-import org.tarndb.storage.run.EntrySource;
-import org.tarndb.storage.run.RunReader;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.recovery.Recovery;
@@ -70,19 +69,21 @@ public final class DirectoryCheck {
     private void checkFiles(DatabaseFiles files) {
         report.checked("identity: database " + files.databaseId());
         attempt(() -> files.verifyOpenCounter(env.files()));
-        CheckpointStore[] found = new CheckpointStore[1];
-        if (!attempt(() -> found[0] = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId()))) {
-            return; // Without the checkpoint's CSN, the journal cannot be checked.
-        }
-        CheckpointStore checkpoints = found[0];
+        SortFiles temporary = SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid);
+        StoreManager stores = StoreManager.inDirectory(
+                env.files(), StorageOptions.defaults(), files.checkpointDirectory(), temporary);
+        // A corrupted manifest ends the check: without its CSN, the journal cannot be checked.
+        CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
         checkpoints
                 .obsoleteFiles()
                 .forEach(path -> report.note("obsolete file, deleted when the database is next opened: " + path));
-        if (checkCheckpoint(checkpoints.latest())) {
-            attempt(() -> checkRecovery(files, checkpoints));
-        } else {
-            long csn = checkpoints.latest().map(Checkpoint::csn).orElse(0L);
-            attempt(() -> checkJournal(files, csn));
+        try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
+            if (checkCheckpoint(checkpoints.latest())) {
+                attempt(() -> checkRecovery(files, maintenance, temporary));
+            } else {
+                long csn = checkpoints.latest().map(Checkpoint::csn).orElse(0L);
+                attempt(() -> checkJournal(files, csn));
+            }
         }
     }
 
@@ -95,39 +96,15 @@ public final class DirectoryCheck {
         Checkpoint checkpoint = newest.get();
         boolean intact = true;
         long entries = 0;
-        for (TreeRef tree : checkpoint.trees()) {
-            intact &= attempt(() -> checkRun(checkpoint, tree));
-            entries += checkpoint.entries(tree);
+        for (Run run : checkpoint.runs()) {
+            intact &= attempt(() -> run.verify(null, () -> {}));
+            entries += run.entries();
         }
         if (intact) {
             report.checked("checkpoint: CSN " + checkpoint.csn() + ", "
-                    + checkpoint.trees().size() + " runs, " + entries + " entries");
+                    + checkpoint.runs().size() + " runs, " + entries + " entries");
         }
         return intact;
-    }
-
-    /** Verifies the block checksums, key order and entry count of a run file. */
-    private static void checkRun(Checkpoint checkpoint, TreeRef tree) {
-        Path path = checkpoint.file(tree);
-        try (RunReader run = checkpoint.open(tree)) {
-            long count = 0;
-            byte[] last = null;
-            for (EntrySource entries = run.cursor(); entries.next(); count++) {
-                if (last != null && Arrays.compareUnsigned(last, entries.key()) >= 0) {
-                    throw FileErrors.corruptedAt(path, 0, "key of entry " + count + " is out of order");
-                }
-                last = entries.key();
-            }
-            if (count != run.summary().entries()) {
-                throw FileErrors.corruptedAt(
-                        path,
-                        0,
-                        "found " + count + " entries, expected " + run.summary().entries());
-            }
-            if (last != null && !Arrays.equals(last, run.lastKey())) {
-                throw FileErrors.corruptedAt(path, 0, "last key does not match the block index");
-            }
-        }
     }
 
     private void checkJournal(DatabaseFiles files, long afterCsn) {
@@ -162,9 +139,8 @@ public final class DirectoryCheck {
         return number + " " + (number == 1 ? singular : plural);
     }
 
-    private void checkRecovery(DatabaseFiles files, CheckpointStore checkpoints) {
-        Recovery.RecoveredState recovered = Recovery.run(
-                env, files, checkpoints, SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid));
+    private void checkRecovery(DatabaseFiles files, StoreMaintenance maintenance, SortFiles temporary) {
+        Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary);
         reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.state().version();
         for (TableDef table : version.catalog().tables()) {

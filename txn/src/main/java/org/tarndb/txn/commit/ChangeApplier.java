@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -132,7 +133,7 @@ public final class ChangeApplier {
         if (!index.isActive()) {
             return IndexVersion.startBuild(index.id());
         }
-        Tree<byte[]> built = changes.builtIndexes().get(index.id());
+        SortedStore built = changes.builtIndexes().get(index.id());
         return new IndexVersion(
                 index.id(), built != null ? built : load(catalog, index, table, changes, sorts), BuildCursor.END);
     }
@@ -150,7 +151,7 @@ public final class ChangeApplier {
         if (index == null) {
             throw TarnException.internal("index " + reindex.indexId() + " to be rebuilt is not in the catalog");
         }
-        Tree<byte[]> built = changes.builtIndexes().get(index.id());
+        SortedStore built = changes.builtIndexes().get(index.id());
         return table.withIndex(new IndexVersion(
                 index.id(),
                 built != null ? built : load(version.catalog(), index, table, changes, sorts),
@@ -171,7 +172,7 @@ public final class ChangeApplier {
                 : table.withIndex(complete);
     }
 
-    private static Tree<byte[]> load(
+    private static SortedStore load(
             Catalog catalog, IndexDef index, TableVersion table, Changes changes, SortSpace sorts) {
         TableDef def = catalog.table(index.tableId());
         if (def == null) {

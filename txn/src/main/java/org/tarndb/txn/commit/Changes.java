@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
 
@@ -20,7 +20,7 @@ import org.tarndb.txn.view.WriteSet;
  *     the table's rows before the write set is applied, except for rows that the write set replaces and whose index
  *     expression fails. An index that is absent here is built when the changes are applied.
  */
-public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, Tree<byte[]>> builtIndexes) {
+public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes) {
     /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 
@@ -56,7 +56,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     /** Returns the estimated heap size. */
     public long bytes() {
         long bytes = writeSet.bytes();
-        for (Tree<byte[]> entries : builtIndexes.values()) {
+        for (SortedStore entries : builtIndexes.values()) {
             bytes += entries.size() * INDEX_ENTRY_BYTES;
         }
         return bytes;
@@ -74,8 +74,8 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     }
 
     /** Returns a copy with a catalog change appended, together with the index entries built for it. */
-    public Changes withEntries(CatalogChange change, long indexId, Tree<byte[]> entries) {
-        Map<Long, Tree<byte[]>> built = new HashMap<>(builtIndexes);
+    public Changes withEntries(CatalogChange change, long indexId, SortedStore entries) {
+        Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
         return new Changes(with(change).catalogChanges, writeSet, built);
     }

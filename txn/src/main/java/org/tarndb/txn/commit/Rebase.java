@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -94,7 +95,7 @@ final class Rebase {
         if (hasRemovedIndex(from, to)) {
             return null;
         }
-        Tree<byte[]> rows = mergeTree(from.rows(), own.rows(), to.rows());
+        SortedStore rows = mergeTree(from.rows(), own.rows(), to.rows());
         if (rows == null) {
             return null;
         }
@@ -106,7 +107,7 @@ final class Rebase {
             if (fromIndex == null || ownIndex == null || fromIndex.cursor() != index.cursor()) {
                 return null;
             }
-            Tree<byte[]> entries = mergeTree(fromIndex.entries(), ownIndex.entries(), index.entries());
+            SortedStore entries = mergeTree(fromIndex.entries(), ownIndex.entries(), index.entries());
             if (entries == null || hasNewDuplicate(table, fromIndex, index, entries)) {
                 return null;
             }
@@ -132,13 +133,13 @@ final class Rebase {
      * Returns whether a concurrent commit wrote one of the transaction's unique keys. Key locks normally prevent this,
      * but statements that ran before an index was registered did not lock its keys.
      */
-    private static boolean hasNewDuplicate(TableDef table, IndexVersion from, IndexVersion to, Tree<byte[]> entries) {
+    private static boolean hasNewDuplicate(TableDef table, IndexVersion from, IndexVersion to, SortedStore entries) {
         IndexDef def = table.index(to.indexId());
         if (def == null || !def.unique()) {
             return false;
         }
         IndexEntries codec = table.entries(def);
-        DiffCursor<byte[]> diff = Tree.diff(from.entries(), to.entries());
+        DiffCursor<byte[]> diff = to.entries().changesSince(from.entries());
         while (diff.next()) {
             byte[] entry = diff.key();
             if (diff.after() != null && codec.mustBeUnique(entry)) {
@@ -159,14 +160,14 @@ final class Rebase {
         for (IndexEntries index : table.entries()) {
             IndexVersion version = to.index(index.index().id());
             if (index.index().unique() && version != null && !version.isComplete()) {
-                checkKeys(table, index, version, Tree.diff(from.rows(), to.rows()));
+                checkKeys(table, index, version, to.rows().changesSince(from.rows()));
             }
         }
     }
 
     private void checkKeys(TableDef table, IndexEntries index, IndexVersion version, DiffCursor<byte[]> others) {
         Tree<byte[]> own = changes.writeSet().changesOf(table.id());
-        Tree<byte[]> ownEntries = entries.computableEntries(index, own);
+        SortedStore ownEntries = entries.computableEntries(index, own);
         while (others.next()) {
             byte[] row = others.after();
             byte[] key = row == null || version.cursor().covers(others.key()) ? null : index.keyIfComputable(row);
@@ -179,12 +180,15 @@ final class Rebase {
         }
     }
 
-    private @Nullable Tree<byte[]> mergeTree(Tree<byte[]> from, Tree<byte[]> own, Tree<byte[]> to) {
+    private @Nullable SortedStore mergeTree(SortedStore from, SortedStore own, SortedStore to) {
         if (from == to) {
             return own;
         }
-        TreeEditor<byte[]> editor = own.edit();
-        DiffCursor<byte[]> diff = Tree.diff(from, to);
+        if (!to.isNear(from)) {
+            return null;
+        }
+        StoreEditor editor = own.edit();
+        DiffCursor<byte[]> diff = to.changesSince(from);
         while (diff.next()) {
             if (--budget < 0) {
                 return null;

@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -60,17 +62,10 @@ final class RowChangeApplier {
         return after;
     }
 
-    private Tree<byte[]> applyToRows() {
+    private SortedStore applyToRows() {
         Cursor<byte[]> cursor = changes.cursor(KeyRange.all());
-        if (keys.length == 1) {
-            cursor.next();
-            Tree<byte[]> rows = before.rows();
-            byte[] key = cursor.key();
-            boolean deleted = cursor.value() == WriteSet.DELETED;
-            record(0, key, rows.get(key), deleted ? null : cursor.value());
-            return deleted ? rows.remove(key) : rows.put(key, cursor.value());
-        }
-        if (before.rows().isEmpty()) { // The first load of a table can adopt the tree of the write set.
+        if (keys.length > 1
+                && before.rows().isEmpty()) { // The first load of a table can adopt the tree of the write set.
             TreeEditor<byte[]> loaded = changes.edit();
             for (int i = 0; cursor.next(); i++) {
                 boolean deleted = cursor.value() == WriteSet.DELETED;
@@ -79,9 +74,9 @@ final class RowChangeApplier {
                     loaded.remove(keys[i]);
                 }
             }
-            return loaded.build();
+            return SortedStore.of(loaded.build());
         }
-        TreeEditor<byte[]> rows = before.rows().edit();
+        StoreEditor rows = before.rows().edit();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
             if (cursor.value() == WriteSet.DELETED) {
@@ -106,7 +101,7 @@ final class RowChangeApplier {
                     "index " + index + " is in the catalog but not in the version of table " + table.name());
         }
         byte[][] added = new byte[keys.length][];
-        Tree<byte[]> entries = edit(index, version, added);
+        SortedStore entries = edit(index, version, added);
         if (index.index().unique()) {
             checkUnique(index, version, entries, added);
         }
@@ -114,11 +109,11 @@ final class RowChangeApplier {
     }
 
     /** Returns the updated entries, and stores in {@code added} the new index key of each row whose key changed. */
-    private Tree<byte[]> edit(IndexEntries index, IndexVersion version, byte[][] added) {
-        boolean single = keys.length == 1;
+    private SortedStore edit(IndexEntries index, IndexVersion version, byte[][] added) {
+
         boolean newlyBuilt = builtIndexIds.contains(index.index().id());
-        Tree<byte[]> tree = version.entries();
-        TreeEditor<byte[]> editor = single ? null : tree.edit();
+        // The old row tells which entries exist, so the index is updated without reading its runs.
+        StoreEditor editor = version.entries().edit();
         for (int i = 0; i < keys.length; i++) {
             boolean covered = version.cursor().covers(keys[i]);
             byte[] oldRow = oldRows[i];
@@ -132,41 +127,26 @@ final class RowChangeApplier {
             }
             if (sameKey && newRow != null) { // Only included columns changed.
                 if (newKey != null && covered) {
-                    byte[] entry = IndexEntries.join(newKey, keys[i]);
-                    if (editor == null) {
-                        tree = tree.put(entry, index.value(newRow));
-                    } else {
-                        editor.put(entry, index.value(newRow));
-                    }
+                    editor.replace(IndexEntries.join(newKey, keys[i]), index.value(newRow));
                 }
                 continue;
             }
             added[i] = newKey;
             if (oldKey != null && covered) {
-                byte[] entry = IndexEntries.join(oldKey, keys[i]);
-                if (editor == null) {
-                    tree = tree.remove(entry);
-                } else {
-                    editor.remove(entry);
-                }
+                editor.delete(IndexEntries.join(oldKey, keys[i]));
             }
         }
         for (int i = 0; i < keys.length; i++) {
             byte[] newRow = newRows[i];
             if (added[i] != null && newRow != null && version.cursor().covers(keys[i])) {
-                byte[] entry = IndexEntries.join(added[i], keys[i]);
-                if (editor == null) {
-                    tree = tree.put(entry, index.value(newRow));
-                } else {
-                    editor.put(entry, index.value(newRow));
-                }
+                editor.insert(IndexEntries.join(added[i], keys[i]), index.value(newRow));
             }
         }
-        return editor == null ? tree : editor.build();
+        return editor.build();
     }
 
     /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
-    private void checkUnique(IndexEntries index, IndexVersion version, Tree<byte[]> entries, byte[][] added) {
+    private void checkUnique(IndexEntries index, IndexVersion version, SortedStore entries, byte[][] added) {
         for (int i = 0; i < keys.length; i++) {
             if (added[i] == null || !index.mustBeUnique(added[i])) {
                 continue;

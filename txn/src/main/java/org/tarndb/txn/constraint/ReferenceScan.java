@@ -6,9 +6,9 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
@@ -25,7 +25,7 @@ public final class ReferenceScan {
     private final Cursor<byte[]> rows;
     private byte @Nullable [] referencedKey;
 
-    private ReferenceScan(ForeignKeyMapping mapping, DatabaseVersion version, Tree<byte[]> rows) {
+    private ReferenceScan(ForeignKeyMapping mapping, DatabaseVersion version, SortedStore rows) {
         this.mapping = mapping;
         this.version = version;
         this.rows = rows.cursor(KeyRange.all());

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -104,8 +105,10 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         if (changed.isEmpty()) {
             return;
         }
-        Tree<byte[]> keys = index == null ? changed : entries.entries(index, changed);
-        Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
+        KeyRange range = KeyRange.prefix(prefix);
+        Cursor<byte[]> cursor = index == null
+                ? changed.cursor(range)
+                : entries.entries(index, changed).cursor(range);
         while (cursor.next()) {
             byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
             byte[] row = requireRow(changed.get(key));
@@ -122,7 +125,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
             return; // All rows are in the write set.
         }
         Tree<byte[]> changed = except.changesOf(table.id());
-        Tree<byte[]> keys = index == null ? found.rows() : entries(statement, found, index);
+        SortedStore keys = index == null ? found.rows() : entries(statement, found, index);
         Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
         while (cursor.next()) {
             byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
@@ -137,14 +140,13 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     }
 
     /** Returns the index entries, preferring those that this transaction built. */
-    private static Tree<byte[]> entries(RunningStatement statement, TableVersion table, IndexEntries index) {
-        Tree<byte[]> built =
-                statement.changes().builtIndexes().get(index.index().id());
+    private static SortedStore entries(RunningStatement statement, TableVersion table, IndexEntries index) {
+        SortedStore built = statement.changes().builtIndexes().get(index.index().id());
         if (built != null) {
             return built;
         }
         IndexVersion version = table.index(index.index().id());
-        return version == null ? Tree.empty() : version.entries();
+        return version == null ? SortedStore.empty() : version.entries();
     }
 
     private static byte[] requireRow(byte @Nullable [] row) {

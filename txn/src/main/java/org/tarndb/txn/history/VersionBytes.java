@@ -1,7 +1,7 @@
 package org.tarndb.txn.history;
 
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -37,7 +37,7 @@ final class VersionBytes {
         long bytes = older.rows().bytesNotIn(newer.rows());
         for (IndexVersion index : older.indexes()) {
             IndexVersion after = newer.index(index.indexId());
-            bytes += index.entries().bytesNotIn(after == null ? Tree.empty() : after.entries());
+            bytes += index.entries().bytesNotIn(after == null ? SortedStore.empty() : after.entries());
         }
         return bytes;
     }

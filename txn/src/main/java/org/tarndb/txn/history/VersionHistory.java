@@ -5,6 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -15,9 +18,11 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.memory.Evictable;
 import org.tarndb.txn.memory.MemoryAccount;
 
@@ -219,6 +224,23 @@ public final class VersionHistory implements Evictable {
 
     private static Instant toInstant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    /** Returns the stores of all retained versions. */
+    public Collection<SortedStore> stores() {
+        trim();
+        List<DatabaseVersion> versions = new ArrayList<>();
+        HistoryEntry entry;
+        int count;
+        synchronized (this) {
+            entry = entries.isEmpty() ? null : entries.firstEntry().getValue();
+            count = entries.size();
+        }
+        // These links no longer change, so following them need not delay commits.
+        for (; entry != null && versions.size() < count; entry = entry.next) {
+            versions.add(entry.version);
+        }
+        return NamedStore.storesOf(versions);
     }
 
     public HistoryStatus currentStatus() {

@@ -6,17 +6,16 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 
 /** Duplicate key detection and error reporting for unique indexes. */
 public final class DuplicateKeys {
     private DuplicateKeys() {}
 
     /** Returns the row key of a row other than {@code rowKey} that has the index key, or null. */
-    public static byte @Nullable [] findDuplicate(Tree<byte[]> entries, IndexEntries index, byte[] key, byte[] rowKey) {
-        Cursor<byte[]> cursor = entries.cursor(KeyRange.prefix(key));
+    public static byte @Nullable [] findDuplicate(SortedStore entries, IndexEntries index, byte[] key, byte[] rowKey) {
+        Cursor<byte[]> cursor = entries.lookup(key);
         while (cursor.next()) {
             byte[] holder = index.rowKey(cursor);
             if (!Arrays.equals(holder, rowKey)) {

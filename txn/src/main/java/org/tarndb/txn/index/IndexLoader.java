@@ -12,11 +12,13 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeBuilder;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.txn.memory.SortMemory;
 
 /**
@@ -111,9 +113,9 @@ public final class IndexLoader implements AutoCloseable {
      * @param cancellationCheck called periodically; throws to cancel
      * @throws TarnException SQLSTATE class 22 if an index expression fails for a row, DISK_FULL or IO_ERROR
      */
-    public static Tree<byte[]> entries(
+    public static SortedStore entries(
             IndexEntries index,
-            Tree<byte[]> rows,
+            SortedStore rows,
             Tree<byte[]> changed,
             SortSpace space,
             long sortBytes,
@@ -172,7 +174,7 @@ public final class IndexLoader implements AutoCloseable {
      *
      * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
-    public Tree<byte[]> build() {
+    public SortedStore build() {
         return load(sorter.sort(), false);
     }
 
@@ -183,10 +185,10 @@ public final class IndexLoader implements AutoCloseable {
      * @return the merged tree, or null if uniqueness is violated; see {@link #duplicate}
      * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
-    public @Nullable Tree<byte[]> mergeInto(Tree<byte[]> existing) {
+    public @Nullable SortedStore mergeInto(SortedStore existing) {
         SortedEntries sorted = sorter.sort();
         boolean unique = index.index().unique();
-        Tree<byte[]> tree;
+        SortedStore tree;
         if (existing.isEmpty()) {
             tree = load(sorted, unique);
         } else if (entriesRead <= MAX_POINT_INSERTS && entriesRead < existing.size() / MIN_SIZE_RATIO) {
@@ -202,7 +204,7 @@ public final class IndexLoader implements AutoCloseable {
         return duplicate;
     }
 
-    private Tree<byte[]> load(SortedEntries sorted, boolean unique) {
+    private SortedStore load(SortedEntries sorted, boolean unique) {
         SortedAppender appender = new SortedAppender(unique);
         while (duplicate == null && sorted.next()) {
             appender.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
@@ -210,7 +212,7 @@ public final class IndexLoader implements AutoCloseable {
         return appender.builder.build();
     }
 
-    private Tree<byte[]> merge(SortedEntries sorted, Tree<byte[]> existing, boolean unique) {
+    private SortedStore merge(SortedEntries sorted, SortedStore existing, boolean unique) {
         SortedAppender appender = new SortedAppender(unique);
         Cursor<byte[]> old = existing.cursor(KeyRange.all());
         boolean hasOld = old.next();
@@ -232,16 +234,16 @@ public final class IndexLoader implements AutoCloseable {
                 old.keyBytes(), old.keyStart(), old.keyEnd(), sorted.bytes(), sorted.start(), sorted.end());
     }
 
-    private Tree<byte[]> putOneByOne(SortedEntries sorted, Tree<byte[]> existing, boolean unique) {
+    private SortedStore putOneByOne(SortedEntries sorted, SortedStore existing, boolean unique) {
         List<byte[]> added = new ArrayList<>();
-        TreeEditor<byte[]> editor = existing.edit();
+        StoreEditor editor = existing.edit();
         while (sorted.next()) {
             pollCancellation(added.size());
             byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
             editor.put(entry, value(sorted));
             added.add(entry);
         }
-        Tree<byte[]> tree = editor.build();
+        SortedStore tree = editor.build();
         for (int i = 0; unique && duplicate == null && i < added.size(); i++) {
             pollCancellation(i);
             findDuplicate(tree, added.get(i));
@@ -249,7 +251,7 @@ public final class IndexLoader implements AutoCloseable {
         return tree;
     }
 
-    private void findDuplicate(Tree<byte[]> tree, byte[] entry) {
+    private void findDuplicate(SortedStore tree, byte[] entry) {
         byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
         byte[] holder =
                 index.mustBeUnique(entry) ? DuplicateKeys.findDuplicate(tree, index, key, index.rowKey(entry)) : null;
@@ -280,7 +282,7 @@ public final class IndexLoader implements AutoCloseable {
 
     /** A tree builder that takes sorted entries and, for a unique index, detects adjacent duplicates. */
     private final class SortedAppender {
-        private final TreeBuilder<byte[]> builder = Tree.builder();
+        private final StoreLoader builder = StoreSpace.HEAP.loader();
         private final boolean unique;
         private byte[] last = new byte[64];
         private int lastLength = -1;

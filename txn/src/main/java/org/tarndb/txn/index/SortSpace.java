@@ -1,11 +1,12 @@
 package org.tarndb.txn.index;
 
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SortMemory;
 
 /** The temporary files and the memory account that index sorts use. Thread-safe. */
-public record SortSpace(SortFiles files, MemoryAccount memory) {
+public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores) {
     private static final int HEAP_DIVISOR = 32;
 
     private static final long MIN_DEFAULT_BYTES = 16L << 20;
@@ -16,7 +17,8 @@ public record SortSpace(SortFiles files, MemoryAccount memory) {
     private static final long MIN_BYTES = 1 << 20;
 
     /** Sorts entirely on the heap, without spilling or a memory limit. */
-    public static final SortSpace HEAP = new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE));
+    public static final SortSpace HEAP =
+            new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE), StoreManager.HEAP);
 
     /** Returns the default sort budget: 1/32 of the maximum heap, clamped to between 16 MiB and 1 GiB. */
     public static long defaultBytes() {

@@ -5,9 +5,9 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -25,7 +25,7 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : new BuildState(version, table, tableVersion, indexVersion);
     }
 
-    Tree<byte[]> rows() {
+    SortedStore rows() {
         return tableVersion.rows();
     }
 
@@ -49,7 +49,7 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
     /** Returns the number of rows up to and including the build cursor. */
     long rowsCovered() {
         byte[] cursor = index.cursor().key();
-        return cursor == null ? (index.isComplete() ? rows().size() : 0) : rows().count(upTo(index.cursor()));
+        return cursor == null ? (index.isComplete() ? rows().size() : 0) : rows().estimate(upTo(index.cursor()));
     }
 
     /** Returns the build cursor that results from indexing the next {@code stepRows} rows. */
@@ -58,8 +58,12 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         if (last >= rows().size() - 1) {
             return BuildCursor.END;
         }
-        Cursor<byte[]> row = rows().nth(last);
-        row.next();
+        Cursor<byte[]> row = rows().cursor(rangeTo(BuildCursor.END));
+        for (long i = 0; i < stepRows; i++) {
+            if (!row.next()) {
+                return BuildCursor.END;
+            }
+        }
         return BuildCursor.at(row.key());
     }
 

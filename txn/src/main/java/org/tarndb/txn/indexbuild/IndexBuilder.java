@@ -10,9 +10,10 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -67,6 +68,20 @@ final class IndexBuilder {
 
     /** Indexes the next range of rows and prepares a commit that advances the build cursor past them. */
     StepOutcome step() {
+        try (Pin pin = sortSpace.stores().pin()) {
+            return pinnedStep();
+        }
+    }
+
+    private static long count(Cursor<byte[]> rows) {
+        long count = 0;
+        while (rows.next()) {
+            count++;
+        }
+        return count;
+    }
+
+    private StepOutcome pinnedStep() {
         BuildState state = BuildState.find(pipeline.tip(), index);
         if (state == null) {
             return new StepOutcome.Dropped();
@@ -79,11 +94,13 @@ final class IndexBuilder {
         long scanStartNanos = clock.nanoTime();
         IndexEntries entries = state.entries();
         KeyRange range = state.rangeTo(end);
-        long rowCount = state.rows().count(range);
+        long rowCount = state.rows().hasRuns()
+                ? count(state.rows().cursor(range))
+                : state.rows().estimate(range);
         Cursor<byte[]> cursor = state.rows().cursor(range);
         progress.setPhase(BuildPhase.SCANNING);
         pacer.startScan(state.rowsCovered(), state.rows().size());
-        Tree<byte[]> tree;
+        SortedStore tree;
         IndexLoader.Duplicate duplicate;
         try (IndexLoader loader =
                 IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.txn.index.DuplicateKeys;
 
 /**
@@ -29,22 +29,22 @@ final class StepTree {
 
     private IndexEntries index;
     private final KeyRange covered;
-    private Tree<byte[]> rows;
-    private Tree<byte[]> entries;
+    private SortedStore rows;
+    private SortedStore entries;
 
     /** Wraps {@code entries}, which must index exactly the {@code rows} within {@code covered}. */
-    StepTree(IndexEntries index, KeyRange covered, Tree<byte[]> rows, Tree<byte[]> entries) {
+    StepTree(IndexEntries index, KeyRange covered, SortedStore rows, SortedStore entries) {
         this.index = index;
         this.covered = covered;
         this.rows = rows;
         this.entries = entries;
     }
 
-    Tree<byte[]> entries() {
+    SortedStore entries() {
         return entries;
     }
 
-    boolean isAt(Tree<byte[]> version) {
+    boolean isAt(SortedStore version) {
         return rows == version;
     }
 
@@ -52,8 +52,8 @@ final class StepTree {
      * Counts the covered rows that differ in {@code version}, stopping at {@code limit}. The limit must be small
      * because this method does not check for cancellation.
      */
-    long countChanges(Tree<byte[]> version, long limit) {
-        DiffCursor<byte[]> diff = Tree.diff(rows, version, covered);
+    long countChanges(SortedStore version, long limit) {
+        DiffCursor<byte[]> diff = version.changesSince(rows, covered);
         long count = 0;
         while (count < limit && diff.next()) {
             count++;
@@ -68,12 +68,12 @@ final class StepTree {
      * @return the first conflict, or null; the tree must be discarded after a conflict
      */
     @Nullable
-    Conflict catchUp(IndexEntries current, Tree<byte[]> version, Listener listener) {
+    Conflict catchUp(IndexEntries current, SortedStore version, Listener listener) {
         index = current;
-        TreeEditor<byte[]> editor = entries.edit();
+        StoreEditor editor = entries.edit();
         KeyWriter writer = new KeyWriter();
         List<byte[]> written = new ArrayList<>();
-        DiffCursor<byte[]> diff = Tree.diff(rows, version, covered);
+        DiffCursor<byte[]> diff = version.changesSince(rows, covered);
         while (diff.next()) {
             byte[] before = diff.before();
             byte[] after = diff.after();
@@ -103,7 +103,7 @@ final class StepTree {
             }
             listener.onChangeApplied();
         }
-        Tree<byte[]> changed = editor.build();
+        SortedStore changed = editor.build();
         Conflict conflict = findDuplicate(written, changed, listener);
         entries = changed;
         rows = version;
@@ -111,7 +111,7 @@ final class StepTree {
     }
 
     /** Checks the new entries for duplicates. This runs after all changes, because a key can move between rows. */
-    private @Nullable Conflict findDuplicate(List<byte[]> written, Tree<byte[]> changed, Listener listener) {
+    private @Nullable Conflict findDuplicate(List<byte[]> written, SortedStore changed, Listener listener) {
         for (byte[] entry : written) {
             byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
             byte[] rowKey = index.rowKey(entry);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 
 /**
  * The keys read from one tree, as a bounded set of disjoint ranges. When the bound is exceeded, the ranges with the
@@ -25,14 +25,14 @@ final class RangeSet {
     /** The sentinel for an unbounded upper end. Compared by reference. */
     private static final byte[] NO_END = {};
 
-    private final Tree<byte[]> tree;
+    private final SortedStore tree;
     /** Maps the inclusive start of each range to its exclusive end. */
     private final TreeMap<byte[], byte[]> ranges = new TreeMap<>(Arrays::compareUnsigned);
 
     private byte[][] buffer = new byte[0][];
     private int bufferedCount;
 
-    RangeSet(Tree<byte[]> tree) {
+    RangeSet(SortedStore tree) {
         this.tree = tree;
     }
 
@@ -109,7 +109,7 @@ final class RangeSet {
         List<Map.Entry<byte[], byte[]>> all = new ArrayList<>(ranges.entrySet());
         long[] keysBetween = new long[all.size() - 1];
         for (int i = 0; i < keysBetween.length; i++) {
-            keysBetween[i] = tree.count(
+            keysBetween[i] = tree.estimate(
                     new KeyRange(all.get(i).getValue(), true, all.get(i + 1).getKey(), false));
         }
         int toClose = keysBetween.length / 2;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
@@ -66,7 +66,7 @@ public final class TableReads {
         return added.entries;
     }
 
-    private Tree<byte[]> treeOf(long indexId) {
+    private SortedStore treeOf(long indexId) {
         IndexVersion index = table.index(indexId);
         if (index == null) {
             throw TarnException.internal("index " + indexId + " is not in the read snapshot");

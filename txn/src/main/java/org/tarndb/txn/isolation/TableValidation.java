@@ -11,10 +11,10 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -92,8 +92,11 @@ final class TableValidation {
      * @throws TarnException SERIALIZATION_FAILURE
      */
     boolean checkChangedRows(long budget) {
+        if (!to.rows().isNear(from.rows())) {
+            return false;
+        }
         long remaining = budget;
-        DiffCursor<byte[]> changes = Tree.diff(from.rows(), to.rows());
+        DiffCursor<byte[]> changes = to.rows().changesSince(from.rows());
         while (changes.next()) {
             check(changes.key(), changes.before(), changes.after());
             if (--remaining < 0) {
@@ -140,15 +143,15 @@ final class TableValidation {
     }
 
     private void checkRange(KeyRange range) {
-        DiffCursor<byte[]> changes = Tree.diff(from.rows(), to.rows(), range);
+        DiffCursor<byte[]> changes = to.rows().changesSince(from.rows(), range);
         if (changes.next()) {
             throw rowConflict(changes.key());
         }
     }
 
     private void checkRange(IndexEntries index, KeyRange range) {
-        Tree<byte[]> before = entriesIn(from, index);
-        DiffCursor<byte[]> changes = Tree.diff(before, entriesIn(to, index), range);
+        SortedStore before = entriesIn(from, index);
+        DiffCursor<byte[]> changes = entriesIn(to, index).changesSince(before, range);
         while (changes.next()) {
             // Compare contents, because REINDEX creates new arrays with equal bytes.
             if (!Arrays.equals(changes.before(), changes.after())) {
@@ -165,7 +168,7 @@ final class TableValidation {
         }
     }
 
-    private static Tree<byte[]> entriesIn(TableVersion version, IndexEntries index) {
+    private static SortedStore entriesIn(TableVersion version, IndexEntries index) {
         IndexVersion found = version.index(index.index().id());
         if (found == null) {
             throw TarnException.internal("index " + index + " is in the catalog but not in the version of its table");

@@ -6,7 +6,7 @@
  * unchanged in the tip. It would therefore have behaved identically had it run entirely at that point, so CSN order is
  * a serial order. A transaction without changes serializes at its snapshot and needs no validation.
  *
- * <p>Validation compares two versions with {@link org.tarndb.storage.tree.Tree#diff}, which skips shared nodes, so it
+ * <p>Validation compares two versions with {@link org.tarndb.storage.store.SortedStore#changesSince}, so it
  * needs no log of other transactions. Most of it runs outside the commit latch.
  *
  * <p>Read sets are bounded by widening ranges. This can cause false conflicts but never hides a real one.

@@ -1,14 +1,15 @@
 package org.tarndb.txn.recovery;
 
 import java.nio.file.Path;
-import org.tarndb.storage.catalog.CatalogCodec;
-import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
-import org.tarndb.storage.checkpoint.CheckpointWriter;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.commit.ConfirmedState;
 
 /**
@@ -30,15 +31,17 @@ public final class BackupWriter {
         DatabaseVersion version = state.version();
         long[] sizeBytes = new long[1];
         Path directory = DatabaseFiles.createBackup(env, target, version.csn(), files -> {
-            CheckpointStore store = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId());
-            byte[] properties = CheckpointProperties.of(state).encode();
-            try (CheckpointWriter writer =
-                    store.begin(version.csn(), CatalogCodec.encode(version.catalog()), properties)) {
-                VersionTrees.forEach(
-                        version, (ref, tree) -> writer.writeTree(ref, VersionTrees.entries(tree, cancellation)));
-                Checkpoint checkpoint = writer.commit();
-                sizeBytes[0] = checkpoint.sizeBytes();
-            }
+            StoreManager stores =
+                    StoreManager.inDirectory(env.files(), StorageOptions.defaults(), files.checkpointDirectory(), null);
+            CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+            DatabaseVersion copy = NamedStore.replaceAll(
+                    version,
+                    named -> named.table().name().isTemporary()
+                            ? SortedStore.empty()
+                            : stores.diskSpace(named.index()).copy(named.store(), cancellation::throwIfCancelled));
+            sizeBytes[0] = checkpoints
+                    .write(copy, CheckpointProperties.of(state).encode())
+                    .sizeBytes();
         });
         return new BackupResult(directory, version.csn(), sizeBytes[0]);
     }

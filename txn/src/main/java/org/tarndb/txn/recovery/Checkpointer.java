@@ -1,102 +1,167 @@
 package org.tarndb.txn.recovery;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.Checkpoint;
-import org.tarndb.storage.checkpoint.CheckpointStore;
-import org.tarndb.storage.checkpoint.CheckpointWriter;
-import org.tarndb.storage.checkpoint.TreeRef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Threads;
+import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.lsm.StorageUsage;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.metrics.Metrics;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 
 /**
- * The background thread that writes checkpoints. It reads an immutable confirmed version, so it never blocks writers
- * and never stores unconfirmed changes. Thread-safe.
+ * The background thread that writes checkpoints, dumps memtables and compacts runs. It reads immutable confirmed
+ * versions, so it never stores unconfirmed changes, and it delays writers only through the {@link WriteThrottle}. A
+ * compaction proceeds in short steps, between which the thread serves more urgent work. Thread-safe.
  */
-public final class Checkpointer implements AutoCloseable {
+public final class Checkpointer implements MaintenanceScheduler {
     private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
+    private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The stores are measured after this many written bytes, plus an allowance for the cost of each table. */
+    private static final long MEASURE_BYTES = 64 << 10;
+
+    private static final long MEASURE_BYTES_PER_TABLE = 1 << 10;
 
     private static final class Request {
+        private final Runnable action;
+        private final boolean awaitsCompaction;
         private final Signal done = new Signal();
         private volatile @Nullable TarnException error;
+
+        Request(Runnable action, boolean awaitsCompaction) {
+            this.action = action;
+            this.awaitsCompaction = awaitsCompaction;
+        }
+
+        void complete(@Nullable TarnException outcome) {
+            error = outcome;
+            done.set();
+        }
     }
 
     private final Env env;
     private final CommitPipeline pipeline;
-    private final CheckpointStore store;
+    private final StoreMaintenance maintenance;
     private final Journal journal;
     private final CheckpointTrigger trigger;
+    private final WriteThrottle throttle;
     private final Threads.Handle thread;
+    private final AtomicLong bytesUntilMeasure = new AtomicLong();
     private final LongAdder completed = new LongAdder();
     private final LongAdder failed = new LongAdder();
+    private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
 
-    /**
-     * The trees in the newest checkpoint, whose files can be reused. Weakly referenced so that old versions can be
-     * collected. Confined to the checkpoint thread.
-     */
-    private final Map<TreeRef, WeakReference<Tree<byte[]>>> written = new HashMap<>();
+    // Confined to the thread.
+    private final TimeSlice timeSlice;
+    private final List<Request> awaitingCompaction = new ArrayList<>();
+    private long backoffNanos;
 
-    @GuardedBy("this")
-    private List<Request> requests = new ArrayList<>();
-
-    @GuardedBy("this")
-    private Signal wake = new Signal();
-
-    @GuardedBy("this")
-    private boolean closed;
+    private volatile Signal wake = new Signal();
+    /** Written under the monitor, so that no request is added after the thread has ended. */
+    private volatile boolean closed;
 
     private volatile @Nullable TarnException lastError;
+    /** The time before which failed background work is not repeated. */
+    private volatile long retryNanos;
 
     /** Starts the thread. A checkpoint is always due once the journal exceeds {@code journalBytes}. */
-    public Checkpointer(Env env, CommitPipeline pipeline, CheckpointStore store, Journal journal, long journalBytes) {
+    public Checkpointer(
+            Env env, CommitPipeline pipeline, StoreMaintenance maintenance, Journal journal, long journalBytes) {
         this.env = env;
         this.pipeline = pipeline;
-        this.store = store;
+        this.maintenance = maintenance;
         this.journal = journal;
         this.trigger = new CheckpointTrigger(
-                journalBytes, store.latest().map(Checkpoint::sizeBytes).orElse(0L));
+                journalBytes,
+                maintenance.latestCheckpoint().map(Checkpoint::sizeBytes).orElse(0L));
+        this.throttle = new WriteThrottle(env, this::retryNow);
+        this.timeSlice = new TimeSlice(env, () -> pipeline.tip().csn());
+        this.retryNanos = env.clock().nanoTime();
         journal.expectCheckpointAt(trigger.dueAtBytes());
+        maintenance.follow(pipeline::openVersions);
+        maintenance.stores().directory().onSweepDue(this::wake);
         this.thread = env.threads().start("tarn-checkpoint", this::run);
     }
 
-    /** Wakes the thread if a checkpoint is due. Cheap enough to call after every commit. */
-    public void afterCommit() {
-        if (isDue()) {
-            synchronized (this) {
-                wake.set();
-            }
-        }
+    private void wake() {
+        wake.set();
     }
 
-    /** Returns the error of the most recent checkpoint, or null if it succeeded. */
-    public @Nullable TarnException lastError() {
-        return lastError;
+    private void retryNow() {
+        retryNanos = env.clock().nanoTime();
+        wake();
+    }
+
+    public WriteThrottle throttle() {
+        return throttle;
     }
 
     public void registerMetrics(Metrics metrics) {
         metrics.counter("checkpoints.completed", "checkpoints", "Completed checkpoints", completed::sum);
-        metrics.counter("checkpoints.failed", "checkpoints", "Failed checkpoints", failed::sum);
+        metrics.counter("checkpoints.failed", "checkpoints", "Failed checkpoints, dumps and compactions", failed::sum);
+        metrics.counter("lsm.stalls", "commits", "Commits that waited for a dump or compaction", throttle::stalls);
+        metrics.counter(
+                "lsm.throttle.time",
+                Metrics.NANOSECONDS,
+                "Time for which commits were slowed or stalled",
+                throttle::delayNanos);
     }
 
-    private boolean isDue() {
+    /** Returns the error of the most recent checkpoint, dump or compaction, or null if it succeeded. */
+    public @Nullable TarnException lastError() {
+        return lastError;
+    }
+
+    @Override
+    public void afterCommit(long bytes) {
+        if ((bytesUntilMeasure.addAndGet(-bytes) <= 0 && hasWork(measure())) || isJournalFull()) {
+            wake();
+        }
+    }
+
+    private StorageUsage measure() {
+        DatabaseVersion version = pipeline.confirmed();
+        long threshold = maintenance.stores().memtableBytes();
+        bytesUntilMeasure.set(Math.min(
+                threshold / 32,
+                MEASURE_BYTES
+                        + MEASURE_BYTES_PER_TABLE * version.catalog().tables().size()));
+        StorageUsage usage = StorageUsage.of(maintenance.stores(), version);
+        throttle.update(usage, threshold);
+        return usage;
+    }
+
+    private boolean hasWork(StorageUsage usage) {
+        return (usage.dumpDue() || usage.compactionDebtBytes() > 0 || maintenance.checkpointFreesSpace(usage))
+                && mayRetry();
+    }
+
+    private boolean mayRetry() {
+        return lastError == null || env.clock().nanoTime() - retryNanos >= 0;
+    }
+
+    private boolean isJournalFull() {
         return trigger.isDue(journal.sizeBytes());
     }
 
@@ -106,17 +171,22 @@ public final class Checkpointer implements AutoCloseable {
      * @throws TarnException IO_ERROR, DISK_FULL, INTERRUPTED or DATABASE_CLOSED; the previous checkpoint remains valid
      */
     public void checkpoint() {
-        Request request = request();
-        try {
-            env.waits().await(request.done, Waits.NO_DEADLINE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for a checkpoint", e);
-        }
-        TarnException error = request.error;
-        if (error != null) {
-            throw error.wrap(error.code(), error.primaryMessage());
-        }
+        await(request(this::writeCheckpoint, false), Cancellation.never());
+    }
+
+    /** Starts a checkpoint without waiting for it. */
+    public void requestCheckpoint() {
+        request(this::writeCheckpoint, false);
+    }
+
+    @Override
+    public void dump() {
+        await(request(this::dumpAll, false), Cancellation.never());
+    }
+
+    @Override
+    public void compact(Predicate<TableDef> tables, Cancellation cancellation) {
+        await(request(() -> maintenance.requestFullCompaction(tables), true), cancellation);
     }
 
     /**
@@ -125,110 +195,180 @@ public final class Checkpointer implements AutoCloseable {
      * has the commits.
      */
     public void checkpointBeforeClose() {
-        long csn = store.latest().map(Checkpoint::csn).orElse(0L);
-        if (pipeline.confirmedState().version().csn() <= csn) {
-            return;
-        }
-        Request request = request();
-        env.waits().awaitUninterruptibly(request.done);
-        TarnException error = request.error;
-        if (error != null) {
-            LOGGER.log(System.Logger.Level.DEBUG, "Shutdown checkpoint failed; keeping the journal", error);
+        if (pipeline.confirmed().csn()
+                > maintenance.latestCheckpoint().map(Checkpoint::csn).orElse(0L)) {
+            env.waits().awaitUninterruptibly(request(this::writeCheckpoint, false).done);
         }
     }
 
-    private Request request() {
-        Request request = new Request();
-        synchronized (this) {
-            if (closed) {
-                throw new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed");
-            }
-            requests.add(request);
-            wake.set();
+    private synchronized Request request(Runnable action, boolean awaitsCompaction) {
+        if (closed) {
+            throw closedError();
         }
+        Request request = new Request(action, awaitsCompaction);
+        requests.add(request);
+        wake();
         return request;
     }
 
+    private static TarnException closedError() {
+        return new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed");
+    }
+
+    private void await(Request request, Cancellation cancellation) {
+        try (Cancellation.Registration registration = cancellation.onCancel(request.done::set)) {
+            env.waits().await(request.done, Waits.NO_DEADLINE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for a checkpoint", e);
+        }
+        cancellation.throwIfCancelled();
+        TarnException error = request.error;
+        if (error != null) {
+            throw error.wrap(error.code(), error.primaryMessage());
+        }
+    }
+
     private void run() {
-        while (true) {
-            Signal next;
-            synchronized (this) {
-                next = wake;
-            }
-            env.waits().awaitUninterruptibly(next);
-            List<Request> batch;
-            boolean stopping;
-            synchronized (this) {
-                stopping = closed;
-                wake = new Signal();
-                batch = requests;
-                requests = new ArrayList<>();
-            }
-            if (!batch.isEmpty() || (isDue() && !stopping)) {
-                serve(batch);
-            }
-            if (stopping) {
-                return;
+        while (!closed || !requests.isEmpty()) {
+            try {
+                runOnce();
+            } catch (OutOfMemoryError e) {
+                wake(); // The thread must survive, because writers wait for it.
             }
         }
+        throttle.fail(closedError());
+        completeCompactionRequests(closedError());
     }
 
-    private void serve(List<Request> batch) {
-        TarnException error = null;
-        try {
-            trigger.onSuccess(write(pipeline.confirmedState()).sizeBytes());
-            journal.expectCheckpointAt(trigger.dueAtBytes());
-        } catch (TarnException e) {
-            error = e;
-            trigger.onFailure(journal.sizeBytes());
-        } catch (RuntimeException | Error e) {
-            error = new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
-            trigger.onFailure(journal.sizeBytes());
-        } finally {
-            lastError = error;
-            (error == null ? completed : failed).increment();
-            if (error != null && batch.isEmpty()) {
-                LOGGER.log(System.Logger.Level.DEBUG, "Background checkpoint failed; keeping the journal", error);
+    private void runOnce() {
+        if (wake.isSet()) {
+            wake = new Signal();
+            for (Request request; (request = requests.peek()) != null; requests.remove()) {
+                serve(request);
             }
-            for (Request request : batch) {
-                request.error = error;
-                request.done.set();
+            if (!closed) {
+                attempt(this::doDueWork);
             }
-        }
-    }
-
-    private Checkpoint write(ConfirmedState state) {
-        DatabaseVersion version = state.version();
-        byte[] properties = CheckpointProperties.of(state).encode();
-        Checkpoint committed;
-        Map<TreeRef, Tree<byte[]>> trees = new HashMap<>();
-        try (CheckpointWriter writer = store.begin(version.csn(), CatalogCodec.encode(version.catalog()), properties)) {
-            VersionTrees.forEach(version, (ref, tree) -> write(writer, ref, tree, trees));
-            committed = writer.commit();
-        }
-        written.clear();
-        trees.forEach((ref, tree) -> written.put(ref, new WeakReference<>(tree)));
-        journal.releaseUpTo(version.csn());
-        return committed;
-    }
-
-    private void write(CheckpointWriter writer, TreeRef ref, Tree<byte[]> tree, Map<TreeRef, Tree<byte[]>> trees) {
-        WeakReference<Tree<byte[]>> before = written.get(ref);
-        if (before != null && before.refersTo(tree)) {
-            writer.reuseTree(ref);
+        } else if (maintenance.isCompacting()) {
+            attempt(this::compactStep);
         } else {
-            writer.writeTree(ref, VersionTrees.entries(tree, Cancellation.never()));
+            env.waits().awaitUninterruptibly(wake);
         }
-        trees.put(ref, tree);
     }
 
-    /** Stops the thread after it has completed the pending requests. */
+    private void serve(Request request) {
+        TarnException error = attempt(request.action);
+        attempt(maintenance::sweep);
+        if (error == null && request.awaitsCompaction) {
+            awaitingCompaction.add(request);
+            retryNanos = env.clock().nanoTime();
+        } else {
+            request.complete(error);
+        }
+    }
+
+    private void doDueWork() {
+        maintenance.advanceOpenVersions();
+        StorageUsage usage = measure();
+        boolean dumpDue = usage.dumpDue() && mayRetry();
+        // A checkpoint costs little more than a dump, unless it may have to copy large memory tables.
+        if (isJournalFull()
+                || (dumpDue && usage.memoryTableBytes() <= usage.memtableBytes())
+                || (maintenance.checkpointFreesSpace(usage) && mayRetry())) {
+            writeCheckpoint();
+        } else if (dumpDue) {
+            maintenance.dump(false, this::pace);
+            succeeded();
+        }
+        if (mayRetry()) {
+            maintenance.planCompactions();
+        }
+        maintenance.sweep();
+        if (!maintenance.isCompactingFully()) {
+            completeCompactionRequests(null);
+        }
+    }
+
+    private void compactStep() {
+        pace();
+        if (maintenance.compactStep()) {
+            maintenance.refreshManifest();
+            backoffNanos = 0;
+            succeeded();
+            wake();
+        }
+    }
+
+    private void completeCompactionRequests(@Nullable TarnException error) {
+        awaitingCompaction.forEach(request -> request.complete(error));
+        awaitingCompaction.clear();
+    }
+
+    private void dumpAll() {
+        maintenance.dump(true, this::pace);
+        writeCheckpoint();
+    }
+
+    private void writeCheckpoint() {
+        ConfirmedState state = pipeline.confirmedState();
+        try {
+            Checkpoint checkpoint = maintenance.checkpoint(
+                    state.version(), CheckpointProperties.of(state).encode(), this::pace);
+            journal.releaseUpTo(checkpoint.csn());
+            trigger.onSuccess(checkpoint.sizeBytes());
+        } catch (RuntimeException | Error e) {
+            trigger.onFailure(journal.sizeBytes());
+            throw e;
+        }
+        journal.expectCheckpointAt(trigger.dueAtBytes());
+        completed.increment();
+        succeeded();
+    }
+
+    /** Shares the processor with statements, unless they are waiting for this thread. */
+    private void pace() {
+        if (!throttle.isActive()) {
+            timeSlice.yieldIfDue();
+        }
+    }
+
+    private void succeeded() {
+        lastError = null;
+        measure();
+    }
+
+    /** Runs an action, and returns its error after reporting it and starting a backoff period. */
+    private @Nullable TarnException attempt(Runnable action) {
+        try {
+            action.run();
+            return null;
+        } catch (RuntimeException | Error e) {
+            TarnException error = e instanceof TarnException known
+                    ? known
+                    : new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
+            backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * backoffNanos));
+            retryNanos = env.clock().nanoTime() + backoffNanos;
+            lastError = error;
+            failed.increment();
+            throttle.fail(error);
+            completeCompactionRequests(error);
+            LOGGER.log(
+                    System.Logger.Level.DEBUG,
+                    "Checkpoint or compaction failed; keeping the journal and the runs",
+                    error);
+            return error;
+        }
+    }
+
+    /** Stops the thread after it has completed the pending checkpoints, and closes the runs. */
     @Override
     public void close() {
         synchronized (this) {
             closed = true;
-            wake.set();
+            wake();
         }
         env.waits().awaitUninterruptibly(thread.ended());
+        maintenance.close();
     }
 }

@@ -7,6 +7,9 @@ import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
 
 /**
@@ -16,31 +19,42 @@ import org.tarndb.storage.sort.SortFiles;
  * @param warnings harmless findings, such as a torn journal tail
  */
 public record RecoveredDatabase(
-        DatabaseFiles files, CheckpointStore checkpoints, Recovery.RecoveredState recovered, List<String> warnings)
+        DatabaseFiles files,
+        CheckpointStore checkpoints,
+        StoreMaintenance maintenance,
+        Recovery.RecoveredState recovered,
+        List<String> warnings)
         implements AutoCloseable {
     /**
      * Locks a directory, creates an empty database if there is none, and recovers the confirmed state.
      *
      * @throws TarnException DATABASE_IN_USE, CANNOT_CONNECT, FILE_FORMAT_UNKNOWN, FILE_CORRUPTED or IO_ERROR
      */
-    public static RecoveredDatabase open(Env env, Path directory) {
+    public static RecoveredDatabase open(Env env, Path directory, StorageOptions options) {
         DatabaseFiles files = DatabaseFiles.open(env, directory);
+        StoreMaintenance maintenance = null;
         try {
-            CheckpointStore checkpoints = CheckpointStore.open(env, files.checkpointDirectory(), files.databaseId());
+            StoreManager stores = StoreManager.inDirectory(env.files(), options, files.checkpointDirectory(), null);
+            CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+            maintenance = new StoreMaintenance(stores, checkpoints);
             List<String> warnings = new ArrayList<>(SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory()));
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
-            Recovery.RecoveredState recovered = Recovery.run(env, files, checkpoints, sorts);
+            Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, sorts);
             recovered.journalEnd().tornTail().ifPresent(tail -> warnings.add(tail.describe()));
-            return new RecoveredDatabase(files, checkpoints, recovered, List.copyOf(warnings));
+            return new RecoveredDatabase(files, checkpoints, maintenance, recovered, List.copyOf(warnings));
         } catch (RuntimeException | Error e) {
-            files.close();
-            throw e;
+            try (files;
+                    StoreMaintenance opened = maintenance) {
+                throw e;
+            }
         }
     }
 
     /** Releases the directory lock. */
     @Override
     public void close() {
-        files.close();
+        try (files) {
+            maintenance.close();
+        }
     }
 }

@@ -20,7 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.ReferencedKey;
@@ -259,8 +259,8 @@ final class AlterTableExecutor {
         return new TableRewriter(statement, tip, table);
     }
 
-    private static Tree<byte[]> rowsOf(DatabaseVersion version, TableDef table) {
+    private static SortedStore rowsOf(DatabaseVersion version, TableDef table) {
         TableVersion found = version.table(table.id());
-        return found == null ? Tree.empty() : found.rows();
+        return found == null ? SortedStore.empty() : found.rows();
     }
 }

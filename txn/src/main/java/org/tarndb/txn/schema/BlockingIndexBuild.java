@@ -4,6 +4,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -52,15 +53,15 @@ final class BlockingIndexBuild {
     Changes build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
         IndexDef def = index.index();
         TableVersion version = tip.table(table.id());
-        Tree<byte[]> rows =
-                version == null || transaction.changes().isRewritten(table.id()) ? Tree.empty() : version.rows();
+        SortedStore rows =
+                version == null || transaction.changes().isRewritten(table.id()) ? SortedStore.empty() : version.rows();
         transaction.reserveMemory(rows.size() * Changes.INDEX_ENTRY_BYTES);
         Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
-        Tree<byte[]> loaded = IndexLoader.entries(
+        SortedStore loaded = IndexLoader.entries(
                 index, rows, own, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
         Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
         if (def.unique() || def.shape().isComputed()) {
-            Tree<byte[]> entries = withOwnRows(changed, def, loaded);
+            SortedStore entries = withOwnRows(changed, def, loaded);
             if (def.unique()) {
                 requireUnique(index, entries, duplicate);
             }
@@ -69,7 +70,7 @@ final class BlockingIndexBuild {
     }
 
     /** Returns the entries with the write set applied, which can both introduce and resolve violations. */
-    private Tree<byte[]> withOwnRows(Changes changed, IndexDef index, Tree<byte[]> loaded) {
+    private SortedStore withOwnRows(Changes changed, IndexDef index, SortedStore loaded) {
         if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
             return loaded;
         }
@@ -78,7 +79,7 @@ final class BlockingIndexBuild {
         return version == null ? loaded : version.entries();
     }
 
-    private void requireUnique(IndexEntries index, Tree<byte[]> entries, DuplicateError duplicate) {
+    private void requireUnique(IndexEntries index, SortedStore entries, DuplicateError duplicate) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         byte[] last = null;
         while (cursor.next()) {

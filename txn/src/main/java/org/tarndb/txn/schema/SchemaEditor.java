@@ -28,12 +28,15 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;
@@ -152,7 +155,7 @@ public final class SchemaEditor {
                 .primaryKey(spec.primaryKey(), spec.primaryKeyName())
                 .indexes(indexes)
                 .checks(spec.checks())
-                .options(spec.options())
+                .options(transaction.context().stores.withDefaultEngine(spec.options()))
                 .build();
         reserveKeyNames(table, name.schema());
         statement.changeCatalog(new CatalogChange.CreateTable(table));
@@ -323,7 +326,20 @@ public final class SchemaEditor {
                 options.put(option.name(), option.validate(value));
             }
         });
-        statement.changeCatalog(new CatalogChange.SetTableOptions(table.id(), options));
+        statement.changeCatalog(new CatalogChange.SetTableOptions(
+                table.id(), transaction.context().stores.withDefaultEngine(options)));
+        if (statement.currentTable(table).engine() == TableEngine.MEMORY) {
+            requireFitsInMemory(table);
+        }
+    }
+
+    /** Throws OUT_OF_MEMORY if the table's runs, which are loaded after the commit, exceed the memory limit. */
+    private void requireFitsInMemory(TableDef table) {
+        transaction.reserveMemory(NamedStore.allOf(statement.tip()).stream()
+                .filter(named ->
+                        named.table().id() == table.id() && named.store().hasRuns())
+                .mapToLong(named -> StoreStatus.of(named.store()).loadedBytes())
+                .sum());
     }
 
     /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */

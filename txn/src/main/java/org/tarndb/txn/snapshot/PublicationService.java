@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -37,7 +38,8 @@ public interface PublicationService extends AutoCloseable {
             long recoveredCsn,
             Supplier<DatabaseVersion> confirmed,
             LongSupplier tipCsn,
-            MemoryAccount memory) {
+            MemoryAccount memory,
+            StoreManager stores) {
         /** The name of the state file. */
         public static final String STATE_FILE_NAME = "tarn.published";
     }

@@ -5,18 +5,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
@@ -29,9 +33,11 @@ public final class TransactionContext {
     public final long lockTimeoutNanos;
     public final MemoryAccount memory;
     public final SortSpace sorts;
+    public final StoreManager stores;
     public final Sequences sequences;
     private final VersionHistory history;
-    private final @Nullable Checkpointer checkpointer;
+    private final @Nullable MaintenanceScheduler scheduler;
+    private final @Nullable WriteThrottle throttle;
 
     /** The number of writing transactions that have committed. */
     public final LongAdder commits = new LongAdder();
@@ -50,8 +56,11 @@ public final class TransactionContext {
             MemoryAccount memory,
             SortSpace sorts,
             VersionHistory history,
-            @Nullable Checkpointer checkpointer) {
-        this.checkpointer = checkpointer;
+            @Nullable MaintenanceScheduler scheduler,
+            @Nullable WriteThrottle throttle) {
+        this.scheduler = scheduler;
+        this.throttle = throttle;
+        this.stores = sorts.stores();
         this.memory = memory;
         this.sorts = sorts;
         this.history = history;
@@ -80,10 +89,44 @@ public final class TransactionContext {
         }
     }
 
+    /** Slows down or rejects a commit that writes to LSM tables while dumps or compactions are behind. */
+    public void throttle(Changes changes, Cancellation cancellation) {
+        if (throttle == null || !throttle.isActive()) {
+            return;
+        }
+        Catalog catalog = changes.applyTo(pipeline.tip().catalog());
+        for (int i = 0; i < changes.writeSet().tableCount(); i++) {
+            TableDef table = catalog.table(changes.writeSet().tableId(i));
+            if (table != null && stores.engineOf(table) == TableEngine.LSM) {
+                throttle.await(changes.bytes(), true, cancellation);
+                return;
+            }
+        }
+    }
+
+    /** Waits until a follower may apply more commits. Never times out, and outlasts failed dumps. */
+    public void awaitWriteCapacity(Cancellation cancellation) {
+        if (throttle != null) {
+            throttle.await(0, false, cancellation);
+        }
+    }
+
+    /** Starts the background work that is due after commits of unknown size. */
     public void afterCommit() {
+        afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+    }
+
+    public void afterCommit(Changes changes) {
+        afterCommit(
+                changes.catalogChanges().isEmpty()
+                        ? changes.writeSet().writtenBytes()
+                        : MaintenanceScheduler.UNKNOWN_BYTES);
+    }
+
+    private void afterCommit(long bytes) {
         history.trim();
-        if (checkpointer != null) {
-            checkpointer.afterCommit();
+        if (scheduler != null) {
+            scheduler.afterCommit(bytes);
         }
     }
 
@@ -110,8 +153,8 @@ public final class TransactionContext {
         if (table == null) {
             return 0;
         }
-        Cursor<byte[]> last = table.rows().cursor(KeyRange.all(), true);
-        Object id = last.next() ? KeyCodec.ROW_ID.decode(last.key())[0] : null;
+        byte[] last = table.rows().upperBound();
+        Object id = last == null ? null : KeyCodec.ROW_ID.decode(last)[0];
         return id == null ? 0 : (Long) id;
     }
 }

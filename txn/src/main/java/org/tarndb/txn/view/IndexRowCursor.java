@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.Tree;
 
@@ -16,7 +17,7 @@ final class IndexRowCursor implements RowCursor {
     private static final byte[] NONE = new byte[0];
 
     private final IndexEntries index;
-    private final Tree<byte[]> rows;
+    private final SortedStore rows;
     private final Tree<byte[]> changes;
     private final Cursor<byte[]> entries;
     private final Cursor<byte[]> ownEntries;
@@ -38,7 +39,7 @@ final class IndexRowCursor implements RowCursor {
      */
     IndexRowCursor(
             IndexEntries index,
-            Tree<byte[]> rows,
+            SortedStore rows,
             Tree<byte[]> changes,
             Cursor<byte[]> entries,
             Cursor<byte[]> ownEntries,

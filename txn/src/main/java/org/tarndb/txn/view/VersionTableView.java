@@ -5,6 +5,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
@@ -57,7 +58,7 @@ final class VersionTableView implements TableView {
     @Override
     public IndexRowCursor scan(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        Tree<byte[]> own = changes.isEmpty() ? Tree.empty() : writeSetIndexes.entries(entries, changes);
+        SortedStore own = changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes);
         return new IndexRowCursor(
                 entries,
                 version.rows(),
@@ -96,19 +97,19 @@ final class VersionTableView implements TableView {
 
     @Override
     public long estimate(KeyRange range) {
-        return range == KeyRange.all() ? version.rows().size() : version.rows().count(range);
+        return range == KeyRange.all() ? version.rows().size() : version.rows().estimate(range);
     }
 
     @Override
     public long estimate(IndexDef index, KeyRange range) {
-        return activeEntries(index).count(range);
+        return activeEntries(index).estimate(range);
     }
 
-    private Tree<byte[]> activeEntries(IndexDef index) {
+    private SortedStore activeEntries(IndexDef index) {
         IndexVersion found = version.index(index.id());
         if (found == null) {
             if (version.rows().isEmpty()) {
-                return Tree.empty(); // This transaction created the table.
+                return SortedStore.empty(); // This transaction created the table.
             }
             throw TarnException.internal("index " + index.name() + " is missing from the read snapshot");
         }

@@ -6,11 +6,12 @@ import java.util.Map;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
 
 /**
  * The index entries for the rows in one transaction's write set. Computed on first use and then updated incrementally.
@@ -23,7 +24,7 @@ public final class WriteSetIndexes {
      * @param layout the layout used to decode the rows; the entries are recomputed if it changes
      * @param uncomputable the rows for which an index expression fails, by row key
      */
-    private record Cached(RowLayout layout, Tree<byte[]> changes, Tree<byte[]> entries, Tree<byte[]> uncomputable) {}
+    private record Cached(RowLayout layout, Tree<byte[]> changes, SortedStore entries, Tree<byte[]> uncomputable) {}
 
     @GuardedBy("this")
     private final Map<Long, Cached> cache = new HashMap<>();
@@ -33,7 +34,7 @@ public final class WriteSetIndexes {
      *
      * @throws TarnException SQLSTATE class 22 if an index expression fails for a row written before the index existed
      */
-    public Tree<byte[]> entries(IndexEntries index, Tree<byte[]> changes) {
+    public SortedStore entries(IndexEntries index, Tree<byte[]> changes) {
         Cached current = cached(index, changes);
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
@@ -44,19 +45,19 @@ public final class WriteSetIndexes {
     }
 
     /** Returns the index entries, skipping rows for which an index expression fails. */
-    public Tree<byte[]> computableEntries(IndexEntries index, Tree<byte[]> changes) {
+    public SortedStore computableEntries(IndexEntries index, Tree<byte[]> changes) {
         return cached(index, changes).entries;
     }
 
     private synchronized Cached cached(IndexEntries index, Tree<byte[]> changes) {
         Cached cached = cache.get(index.index().id());
         if (cached == null || cached.layout != index.layout()) {
-            cached = new Cached(index.layout(), Tree.empty(), Tree.empty(), Tree.empty());
+            cached = new Cached(index.layout(), Tree.empty(), SortedStore.empty(), Tree.empty());
         }
         if (cached.changes == changes) {
             return cached;
         }
-        TreeEditor<byte[]> entries = cached.entries.edit();
+        StoreEditor entries = cached.entries.edit();
         Tree<byte[]> uncomputable = cached.uncomputable;
         DiffCursor<byte[]> diff = Tree.diff(cached.changes, changes);
         while (diff.next()) {
@@ -76,7 +77,7 @@ public final class WriteSetIndexes {
         return current;
     }
 
-    private static void remove(IndexEntries index, TreeEditor<byte[]> entries, byte[] rowKey, byte[] row) {
+    private static void remove(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         byte[] key = index.keyIfComputable(row);
         if (key != null) {
             entries.remove(IndexEntries.join(key, rowKey));
@@ -84,7 +85,7 @@ public final class WriteSetIndexes {
     }
 
     /** Adds the row's entry, or returns false if an index expression fails. */
-    private static boolean put(IndexEntries index, TreeEditor<byte[]> entries, byte[] rowKey, byte[] row) {
+    private static boolean put(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         try {
             byte[] entry = index.entry(row, rowKey);
             if (entry != null) {

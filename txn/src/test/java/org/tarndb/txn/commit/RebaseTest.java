@@ -23,9 +23,9 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -220,7 +220,7 @@ class RebaseTest {
         return contents;
     }
 
-    private static TreeSet<String> entries(Tree<byte[]> tree) {
+    private static TreeSet<String> entries(SortedStore tree) {
         TreeSet<String> entries = new TreeSet<>();
         Cursor<byte[]> cursor = tree.cursor(KeyRange.all());
         while (cursor.next()) {

@@ -14,7 +14,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -174,7 +174,7 @@ class VersionHistoryTest {
     }
 
     private static DatabaseVersion withRow(long csn, int rowBytes) {
-        Tree<byte[]> rows = Tree.<byte[]>empty().put(new byte[] {1}, new byte[rowBytes]);
+        SortedStore rows = SortedStore.empty().put(new byte[] {1}, new byte[rowBytes]);
         return version(csn).withTable(1, TableVersion.empty().withRows(rows));
     }
 

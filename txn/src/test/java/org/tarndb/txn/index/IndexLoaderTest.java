@@ -30,11 +30,13 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -55,7 +57,7 @@ class IndexLoaderTest {
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(64 << 20);
-    private final SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory);
+    private final SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory, StoreManager.HEAP);
 
     private static IndexEntries index(boolean unique, boolean including) {
         IndexShape shape = new IndexShape(List.of(new IndexColumn(1, false, false)), unique);
@@ -75,8 +77,8 @@ class IndexLoaderTest {
         return table.entries(def);
     }
 
-    private static Tree<byte[]> rows(Random random, int count, int keys) {
-        TreeEditor<byte[]> editor = Tree.<byte[]>empty().edit();
+    private static SortedStore rows(Random random, int count, int keys) {
+        StoreEditor editor = SortedStore.empty().edit();
         for (int i = 0; i < count; i++) {
             Object b = random.nextInt(10) == 0 ? null : (Object) (long) random.nextInt(keys);
             editor.put(TABLE.keyCodec().encode((long) i), TABLE.layout().encode(new Object[] {(long) i, b, (long) -i}));
@@ -84,7 +86,7 @@ class IndexLoaderTest {
         return editor.build();
     }
 
-    private static NavigableMap<byte[], byte[]> expected(IndexEntries index, Tree<byte[]> rows) {
+    private static NavigableMap<byte[], byte[]> expected(IndexEntries index, SortedStore rows) {
         NavigableMap<byte[], byte[]> expected = new TreeMap<>(Arrays::compareUnsigned);
         Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
         while (cursor.next()) {
@@ -105,18 +107,18 @@ class IndexLoaderTest {
         return false;
     }
 
-    private @Nullable Tree<byte[]> step(
-            IndexEntries index, Tree<byte[]> rows, KeyRange range, Tree<byte[]> before, long sortBytes) {
+    private @Nullable SortedStore step(
+            IndexEntries index, SortedStore rows, KeyRange range, SortedStore before, long sortBytes) {
         try (IndexLoader load = IndexLoader.read(
                 index,
                 rows.cursor(range),
-                rows.count(range),
+                rows.estimate(range),
                 space,
                 sortBytes,
                 RowGate.reporting(read -> {}),
                 () -> {})) {
-            assertEquals(rows.count(range), load.rowsRead());
-            Tree<byte[]> tree = load.mergeInto(before);
+            assertEquals(rows.estimate(range), load.rowsRead());
+            SortedStore tree = load.mergeInto(before);
             IndexLoader.Duplicate duplicate = load.duplicate();
             assertEquals(tree == null, duplicate != null);
             if (duplicate != null) {
@@ -134,11 +136,12 @@ class IndexLoaderTest {
             Random random = new Random(seed);
             boolean unique = random.nextBoolean();
             IndexEntries index = index(unique, random.nextBoolean());
-            Tree<byte[]> rows = rows(random, random.nextInt(400), random.nextBoolean() ? 50 : 1 << 30);
+            SortedStore rows = rows(random, random.nextInt(400), random.nextBoolean() ? 50 : 1 << 30);
             long sortBytes = 1L << (9 + random.nextInt(10));
             byte[] middle = TABLE.keyCodec().encode((long) (rows.size() * random.nextInt(11) / 10));
             NavigableMap<byte[], byte[]> all = expected(index, rows);
-            Tree<byte[]> tree = step(index, rows, new KeyRange(null, true, middle, false), Tree.empty(), sortBytes);
+            SortedStore tree =
+                    step(index, rows, new KeyRange(null, true, middle, false), SortedStore.empty(), sortBytes);
             if (tree != null) {
                 tree = step(index, rows, new KeyRange(middle, true, null, true), tree, sortBytes);
             }
@@ -159,24 +162,25 @@ class IndexLoaderTest {
     @ValueSource(longs = {0, 777, 999})
     void smallStepDetectsDuplicateOfExistingEntry(long duplicatedKey) {
         IndexEntries index = index(true, false);
-        TreeEditor<byte[]> editor = Tree.<byte[]>empty().edit();
+        StoreEditor editor = SortedStore.empty().edit();
         for (long a = 0; a < 1_010; a++) {
             long b = a == 1_005 ? duplicatedKey : a;
             editor.put(TABLE.keyCodec().encode(a), TABLE.layout().encode(new Object[] {a, b, 0L}));
         }
-        Tree<byte[]> rows = editor.build();
+        SortedStore rows = editor.build();
         byte[] middle = TABLE.keyCodec().encode(1_000L);
-        Tree<byte[]> firstStep = step(index, rows, new KeyRange(null, true, middle, false), Tree.empty(), 1 << 20);
+        SortedStore firstStep =
+                step(index, rows, new KeyRange(null, true, middle, false), SortedStore.empty(), 1 << 20);
         assertNotNull(firstStep);
         assertEquals(1_000, firstStep.size());
         assertNull(step(index, rows, new KeyRange(middle, true, null, true), firstStep, 1 << 20));
         byte[] duplicate = TABLE.keyCodec().encode(1_005L);
-        Tree<byte[]> secondStep = step(index, rows, new KeyRange(middle, true, duplicate, false), firstStep, 1 << 20);
+        SortedStore secondStep = step(index, rows, new KeyRange(middle, true, duplicate, false), firstStep, 1 << 20);
         assertNotNull(secondStep);
         assertEquals(1_005, secondStep.size());
     }
 
-    private static void assertEntries(Map<byte[], byte[]> expected, Tree<byte[]> tree) {
+    private static void assertEntries(Map<byte[], byte[]> expected, SortedStore tree) {
         assertEquals(expected.size(), tree.size());
         Cursor<byte[]> cursor = tree.cursor(KeyRange.all());
         expected.forEach((key, value) -> {
@@ -191,7 +195,7 @@ class IndexLoaderTest {
     @Test
     void reservesAndReleasesSortMemory() {
         IndexEntries index = index(false, false);
-        Tree<byte[]> rows = rows(new Random(1), 20_000, 1 << 30);
+        SortedStore rows = rows(new Random(1), 20_000, 1 << 30);
         long[] held = new long[1];
         Runnable check = () -> held[0] = Math.max(held[0], memory.transactionBytes());
         assertEquals(
@@ -210,14 +214,14 @@ class IndexLoaderTest {
     @Test
     void cancellationReleasesFilesAndMemory() {
         IndexEntries index = index(false, false);
-        Tree<byte[]> rows = rows(new Random(1), 20_000, 1 << 30);
+        SortedStore rows = rows(new Random(1), 20_000, 1 << 30);
         int[] checksLeft = new int[1];
         Runnable check = () -> {
             if (checksLeft[0]-- == 0) {
                 throw new TarnException(ErrorCode.QUERY_CANCELED, "canceled");
             }
         };
-        Tree<byte[]> tree = null;
+        SortedStore tree = null;
         for (int cancelAt = 0; tree == null; cancelAt++) {
             checksLeft[0] = cancelAt;
             try {
@@ -235,7 +239,7 @@ class IndexLoaderTest {
     @Test
     void sortsInMemoryWithoutTemporaryFiles() {
         IndexEntries index = index(true, true);
-        Tree<byte[]> rows = rows(new Random(2), 3_000, 1 << 30);
+        SortedStore rows = rows(new Random(2), 3_000, 1 << 30);
         assertEntries(
                 expected(index, rows), IndexLoader.entries(index, rows, Tree.empty(), SortSpace.HEAP, 1, () -> {}));
     }

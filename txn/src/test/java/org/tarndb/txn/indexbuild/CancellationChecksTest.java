@@ -32,6 +32,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -136,7 +137,7 @@ class CancellationChecksTest {
     }
 
     private IndexBuilder builder(BuildOptions options) {
-        SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory);
+        SortSpace space = new SortSpace(SortFiles.in(files, Path.of("/db/tmp")), memory, StoreManager.HEAP);
         return new IndexBuilder(pipeline, INDEX, progress, options, space, new ManualClock(), pacer);
     }
 

@@ -23,10 +23,11 @@ import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -93,11 +94,11 @@ class StepCommitTest {
         return new StepCommit(INDEX, tree, state.index().cursor(), end, options, clock, new BuildProgress());
     }
 
-    private static Tree<byte[]> load(BuildState state, KeyRange range) {
+    private static SortedStore load(BuildState state, KeyRange range) {
         try (IndexLoader load = IndexLoader.read(
                 state.entries(),
                 state.rows().cursor(range),
-                state.rows().count(range),
+                state.rows().estimate(range),
                 SortSpace.HEAP,
                 1 << 20,
                 RowGate.reporting(read -> {}),
@@ -191,7 +192,7 @@ class StepCommitTest {
         pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(covering)), Durability.DEFAULT, null);
         BuildState state = BuildState.find(pipeline.tip(), covering);
         assertNotNull(state);
-        TreeBuilder<byte[]> entries = Tree.builder();
+        StoreLoader entries = StoreSpace.HEAP.loader();
         Cursor<byte[]> row = state.rows().cursor(KeyRange.all());
         while (row.next()) {
             byte[] entry = state.entries().entry(row.value(), row.key());

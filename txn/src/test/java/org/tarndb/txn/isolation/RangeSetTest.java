@@ -10,9 +10,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeBuilder;
 
 /** Compares range sets over two-byte keys with a bit set. */
 class RangeSetTest {
@@ -24,8 +25,8 @@ class RangeSetTest {
     }
 
     /** Returns a tree that contains every fourth key. */
-    private static Tree<byte[]> tree() {
-        TreeBuilder<byte[]> builder = Tree.builder();
+    private static SortedStore tree() {
+        StoreLoader builder = StoreSpace.HEAP.loader();
         for (int i = 0; i < KEYS; i += 4) {
             builder.add(key(i), VALUE);
         }
@@ -118,7 +119,7 @@ class RangeSetTest {
 
     @Test
     void widensRangesOfLongKeys() {
-        RangeSet ranges = new RangeSet(Tree.empty());
+        RangeSet ranges = new RangeSet(SortedStore.empty());
         byte[] longKey = new byte[1000];
         Arrays.fill(longKey, (byte) 7);
         ranges.add(longKey);
@@ -135,7 +136,7 @@ class RangeSetTest {
 
     @Test
     void ignoresEmptyRanges() {
-        RangeSet ranges = new RangeSet(Tree.empty());
+        RangeSet ranges = new RangeSet(SortedStore.empty());
         ranges.add(new KeyRange(key(5), true, key(5), false));
         ranges.add(new KeyRange(key(6), true, key(5), true));
         assertTrue(ranges.toList().isEmpty());

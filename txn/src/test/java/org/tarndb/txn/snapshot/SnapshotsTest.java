@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -36,7 +37,8 @@ class SnapshotsTest {
                 version.csn(),
                 () -> version,
                 version::csn,
-                new MemoryAccount(1 << 20)));
+                new MemoryAccount(1 << 20),
+                StoreManager.HEAP));
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.tarndb.snapshots.publication.PublishProgress;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.PublishedTable;
@@ -40,7 +40,7 @@ final class LanceExport {
     private final DatasetLocation place;
     private final ManifestLogNamespace namespace;
     private final RowConverter fileRows;
-    private final Tree<byte[]> rows;
+    private final SortedStore rows;
     private final DatasetIdentity identity;
     private final Schema schema;
     private final DataFiles files;

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 
 /**
  * Reads a table as Arrow batches in row key order. Lance copies each batch before it requests the next, so only one
@@ -52,7 +52,7 @@ final class RowBatches extends ArrowReader {
             BufferAllocator allocator,
             Schema schema,
             RowConverter fileRows,
-            Tree<byte[]> rows,
+            SortedStore rows,
             Limits limits,
             Progress progress,
             Cancellation cancellation) {

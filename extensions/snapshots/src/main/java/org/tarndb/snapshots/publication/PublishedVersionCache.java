@@ -2,6 +2,7 @@ package org.tarndb.snapshots.publication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.System.Logger;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.publication.PublicationStateFile.Entry;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.memory.Evictable;
@@ -61,6 +63,11 @@ public final class PublishedVersionCache implements Evictable {
     public synchronized @Nullable TableVersion cachedRows(String location, long snapshotId) {
         Entry entry = entries.get(location);
         return entry != null && entry.snapshotId() == snapshotId ? publishedRows.get(location) : null;
+    }
+
+    /** Returns the cached rows, whose runs must be kept. */
+    synchronized Collection<SortedStore> stores() {
+        return publishedRows.values().stream().map(TableVersion::rows).toList();
     }
 
     /** Returns whether the snapshot is known to contain exactly the table's rows in {@code version}. */

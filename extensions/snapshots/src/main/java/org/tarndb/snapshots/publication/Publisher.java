@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.PublicationService.Source;
 import org.tarndb.txn.snapshot.PublishedTable;
@@ -40,6 +41,7 @@ final class Publisher {
                 : PublishedVersionCache.open(
                         new PublicationStateFile(source.env().files(), stateFile), source.recoveredCsn());
         source.memory().setCache(cache);
+        source.stores().addRoots(cache::stores);
     }
 
     /** The published database version and the result for each table. */
@@ -58,6 +60,16 @@ final class Publisher {
             SnapshotLocation location,
             SnapshotCall call) {
 
+        try (Pin pin = source.stores().pin()) {
+            return publishPinned(publication, tables, location, call);
+        }
+    }
+
+    private Published publishPinned(
+            @Nullable String publication,
+            Function<Catalog, List<TableDef>> tables,
+            SnapshotLocation location,
+            SnapshotCall call) {
         DatabaseVersion first = source.confirmed().get();
         RunProgress run = runs.begin(publication, location, tables.apply(first.catalog()));
         return track(run, call, () -> {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 
 /**
  * The rows whose values differ between two table versions, in key order. Callers iterate several times, so a small
@@ -22,18 +22,18 @@ final class Differences {
     /** A changed row. {@code before} is null for an insert, and {@code after} is null for a delete. */
     record Difference(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {}
 
-    private final Tree<byte[]> before;
-    private final Tree<byte[]> after;
+    private final SortedStore before;
+    private final SortedStore after;
     private final RowLayout layout;
     /** Null if there are too many differences to cache. */
     private final @Nullable List<Difference> cached;
 
     /** Diffs the trees up to the cache limit, calling {@code check} for each difference. */
-    Differences(Tree<byte[]> before, Tree<byte[]> after, RowLayout layout, Runnable check) {
+    Differences(SortedStore before, SortedStore after, RowLayout layout, Runnable check) {
         this.layout = layout;
         this.before = before;
         this.after = after;
-        this.cached = collect(new DiffIterator(Tree.diff(before, after)), check);
+        this.cached = collect(new DiffIterator(after.changesSince(before)), check);
     }
 
     private static @Nullable List<Difference> collect(Iterator<Difference> all, Runnable check) {
@@ -62,7 +62,7 @@ final class Differences {
     Iterator<Difference> in(KeyRange range) {
         List<Difference> sorted = cached;
         return sorted == null
-                ? new DiffIterator(Tree.diff(before, after, range))
+                ? new DiffIterator(after.changesSince(before, range))
                 : slice(sorted, range).iterator();
     }
 

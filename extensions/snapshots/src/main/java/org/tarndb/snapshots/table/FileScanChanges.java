@@ -1,7 +1,9 @@
 package org.tarndb.snapshots.table;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +17,9 @@ import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.snapshot.PublishPhase;
 
 /**
@@ -25,7 +27,7 @@ import org.tarndb.txn.snapshot.PublishPhase;
  * in memory, for example after a restart. It uses one bit per table row and one per published row.
  */
 final class FileScanChanges implements Changes {
-    private final Tree<byte[]> after;
+    private final SortedStore after;
     private final RowSearch search;
     private final RowConverter rows;
     private final SnapshotFiles files;
@@ -47,7 +49,7 @@ final class FileScanChanges implements Changes {
                             "table with " + after.size() + " rows is too large to compare with its published files")
                     .withHint("Publish the table to another location.");
         }
-        this.search = new RowSearch(after);
+        this.search = new RowSearch(after, progress);
         this.rows = source.converter();
         this.files = files;
         this.progress = progress;
@@ -145,13 +147,28 @@ final class FileScanChanges implements Changes {
         /** The number of entries to scan before searching from the root. */
         private static final int MAX_SCAN = 8;
 
-        private final Tree<byte[]> rows;
+        /** The minimum and maximum that determine the distance between sampled keys. */
+        private static final int MIN_STRIDE = 16;
+
+        private static final int MAX_SAMPLES = 1 << 16;
+
+        private final long stride;
+        /** The keys whose rank is a multiple of the stride. A store cannot compute exact ranks. */
+        private final List<byte[]> samples = new ArrayList<>();
+
         private final Cursor<byte[]> cursor;
         private boolean isAtEntry;
         private long rank = -1;
 
-        RowSearch(Tree<byte[]> rows) {
-            this.rows = rows;
+        RowSearch(SortedStore rows, TableProgress progress) {
+            this.stride = Math.max(MIN_STRIDE, rows.size() / MAX_SAMPLES);
+            Cursor<byte[]> all = rows.cursor(KeyRange.all());
+            for (long i = 0; all.next(); i++) {
+                if (i % stride == 0) {
+                    progress.check();
+                    samples.add(all.key());
+                }
+            }
             this.cursor = rows.cursor(KeyRange.all());
             next();
         }
@@ -173,9 +190,16 @@ final class FileScanChanges implements Changes {
                 }
                 next();
             }
-            cursor.seek(key);
-            isAtEntry = cursor.next();
-            rank = rows.rank(key);
+            int found = Collections.binarySearch(samples, key, Arrays::compareUnsigned);
+            int sample = found < 0 ? -found - 2 : found;
+            if (sample < 0) {
+                return null;
+            }
+            cursor.seek(samples.get(sample));
+            rank = sample * stride - 1;
+            do {
+                next();
+            } while (isAtEntry && compareTo(key) < 0);
             return isAtEntry && compareTo(key) == 0 ? cursor.value() : null;
         }
 

@@ -21,8 +21,8 @@ import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.Differences.Difference;
 import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.RunStatus;
 
@@ -52,7 +52,7 @@ final class TreeDiffChanges implements Changes {
 
     /** Computes the changes. {@code layout} and {@code spec} describe the published files. */
     TreeDiffChanges(
-            Tree<byte[]> before,
+            SortedStore before,
             SourceTable source,
             FileLayout layout,
             PartitionSpec spec,

@@ -32,6 +32,7 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -74,7 +75,8 @@ class PublicationSchedulerTest {
                     0,
                     () -> version,
                     () -> version.csn(),
-                    new MemoryAccount(1 << 20)),
+                    new MemoryAccount(1 << 20),
+                    StoreManager.HEAP),
             backend);
 
     /** A backend that records its calls. */

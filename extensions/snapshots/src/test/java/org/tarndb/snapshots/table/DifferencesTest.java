@@ -15,10 +15,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.snapshots.table.Differences.Difference;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeBuilder;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.storage.type.SqlType;
 
 class DifferencesTest {
@@ -38,14 +39,14 @@ class DifferencesTest {
     void matchesMapModelInEveryRange(long seed, int changes) {
         Random random = new Random(seed);
         int ids = 2 * changes + 1_000;
-        TreeBuilder<byte[]> builder = Tree.builder();
+        StoreLoader builder = StoreSpace.HEAP.loader();
         for (int id = 0; id < ids; id += 1 + random.nextInt(3)) {
             before.put(id, "row " + id);
             builder.add(key(id), bytes("row " + id));
         }
         after.putAll(before);
-        Tree<byte[]> first = builder.build();
-        TreeEditor<byte[]> editor = first.edit();
+        SortedStore first = builder.build();
+        StoreEditor editor = first.edit();
         for (int i = 0; i < changes; i++) {
             change(editor, random.nextInt(ids), random.nextInt(4));
         }
@@ -62,7 +63,7 @@ class DifferencesTest {
         }
     }
 
-    private void change(TreeEditor<byte[]> editor, int id, int kind) {
+    private void change(StoreEditor editor, int id, int kind) {
         String row = after.get(id);
         if (kind == 0) {
             editor.remove(key(id));

@@ -6,9 +6,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
@@ -34,7 +34,7 @@ public final class SampleDatabase {
         return found == null ? TableVersion.empty() : found;
     }
 
-    public Tree<byte[]> rows(long id) {
+    public SortedStore rows(long id) {
         return tableVersion(id).rows();
     }
 
@@ -54,7 +54,7 @@ public final class SampleDatabase {
         next();
     }
 
-    private void change(long id, UnaryOperator<Tree<byte[]>> change) {
+    private void change(long id, UnaryOperator<SortedStore> change) {
         TableVersion table = tableVersion(id);
         version = version.withTable(id, table.withRows(change.apply(table.rows())));
         next();
@@ -75,7 +75,7 @@ public final class SampleDatabase {
     }
 
     public void removeAll(long id) {
-        change(id, rows -> Tree.empty());
+        change(id, rows -> SortedStore.empty());
     }
 
     /** Returns the decoded rows in key order. */

@@ -1,0 +1,54 @@
+package org.tarndb.storage.lsm;
+
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
+
+/**
+ * The totals over the stores of a database version. Except for {@code memoryTableBytes}, they cover only LSM tables.
+ *
+ * @param maxLayers the largest number of compactable layers in one store
+ * @param dumpDue whether the memtables are full, tombstones slow down scans, or a table has changed its engine
+ */
+public record StorageUsage(
+        long memtableBytes,
+        long memoryTableBytes,
+        long diskBytes,
+        long runs,
+        int maxLayers,
+        long compactionDebtBytes,
+        boolean dumpDue) {
+    /** Measures a version in time proportional to the number of stores and runs. Reads no file. */
+    public static StorageUsage of(StoreManager stores, DatabaseVersion version) {
+        long memtableBytes = 0;
+        long memoryTableBytes = 0;
+        long diskBytes = 0;
+        long runs = 0;
+        int maxLayers = 0;
+        long debtBytes = 0;
+        boolean dumpDue = false;
+        for (NamedStore named : NamedStore.allOf(version)) {
+            StoreStatus status = StoreStatus.of(named.store());
+            if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
+                memoryTableBytes += status.heapBytes();
+                dumpDue |= named.store().hasRuns();
+                continue;
+            }
+            memtableBytes += status.heapBytes();
+            diskBytes += status.diskBytes();
+            runs += status.runs();
+            maxLayers = Math.max(maxLayers, status.compactableLayers());
+            debtBytes += status.compactionDebtBytes();
+            dumpDue |= status.slowedByTombstones() && status.compactionDebtBytes() == 0 && status.heapBytes() > 0;
+        }
+        return new StorageUsage(
+                memtableBytes,
+                memoryTableBytes,
+                diskBytes,
+                runs,
+                maxLayers,
+                debtBytes,
+                dumpDue || memtableBytes > stores.memtableBytes());
+    }
+}

@@ -1,0 +1,319 @@
+package org.tarndb.storage.lsm;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.checkpoint.Checkpoint;
+import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.store.Compaction;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.store.StoreTransitions;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
+
+/**
+ * The dumps, compactions, checkpoints and file deletions of a database that has a run directory. Only one thread at a
+ * time may run them. That thread needs no pin, because it alone deletes runs.
+ *
+ * <p>Methods throw DISK_FULL, IO_ERROR or FILE_CORRUPTED. A failure changes no content, and the call can be repeated.
+ */
+public final class StoreMaintenance implements AutoCloseable {
+    /** Smaller memtables are stored in the manifest, which saves a file and an fsync for each. */
+    private static final long MAX_INLINE_BYTES = 16 << 10;
+
+    /** Together, such memtables use at most this fraction of the dump threshold. */
+    private static final int INLINE_SHARE_DIVISOR = 4;
+
+    /** Less disk space than this is not worth an additional manifest. */
+    private static final long MIN_RECLAIMED_BYTES = 256 << 10;
+
+    private final StoreManager stores;
+    private final @Nullable CheckpointStore checkpoints;
+    private final Compactor compactor;
+    private final LongAdder dumps = new LongAdder();
+    private final LongAdder compactions = new LongAdder();
+    private Supplier<List<DatabaseVersion>> openVersions = List::of;
+
+    /** The copies of memory tables in the latest checkpoint, which the next one can reuse. */
+    private Map<SortedStore, SortedStore> savedCopies = new WeakHashMap<>();
+
+    /** The size of the LSM tables in the latest checkpoint. */
+    private volatile long checkpointedBytes;
+
+    private boolean closed;
+
+    /** Creates the maintenance of a database, which has no checkpoints if it is in memory. */
+    public StoreMaintenance(StoreManager stores, @Nullable CheckpointStore checkpoints) {
+        this.stores = stores;
+        this.checkpoints = checkpoints;
+        this.compactor = new Compactor(stores);
+        HeapBudget.OPEN_DATABASES.incrementAndGet();
+    }
+
+    public StoreManager stores() {
+        return stores;
+    }
+
+    /** Sets the source of the versions to maintain: the confirmed version, followed by the prepared ones. */
+    public void follow(Supplier<List<DatabaseVersion>> versions) {
+        openVersions = versions;
+    }
+
+    private DatabaseVersion confirmed() {
+        return openVersions.get().get(0);
+    }
+
+    /** Registers the metrics of the LSM engine. Thread-safe. */
+    public void registerMetrics(Metrics metrics, Supplier<DatabaseVersion> confirmed) {
+        RunDirectory directory = stores.directory();
+        Supplier<StorageUsage> usage = () -> StorageUsage.of(stores, confirmed.get());
+        metrics.gauge(
+                "lsm.runs", "runs", "Runs of LSM tables", () -> usage.get().runs());
+        metrics.gauge(
+                "lsm.disk.size",
+                Metrics.BYTES,
+                "Size of the runs of LSM tables",
+                () -> usage.get().diskBytes());
+        metrics.gauge(
+                "lsm.memtable.size",
+                Metrics.BYTES,
+                "Heap size of undumped changes",
+                () -> usage.get().memtableBytes());
+        metrics.gauge(
+                "lsm.compaction.debt",
+                Metrics.BYTES,
+                "Size of the runs that are due for compaction",
+                () -> usage.get().compactionDebtBytes());
+        metrics.gauge("lsm.cache.size", Metrics.BYTES, "Size of the cached blocks", directory.cache()::sizeBytes);
+        metrics.gauge(
+                "lsm.cache.capacity", Metrics.BYTES, "Capacity of the block cache", directory.cache()::capacityBytes);
+        metrics.counter("lsm.cache.hits", "blocks", "Data blocks found in the cache", directory::cacheHits);
+        metrics.counter("lsm.cache.misses", "blocks", "Data blocks not found in the cache", directory::cacheMisses);
+        metrics.counter("lsm.written", Metrics.BYTES, "Data written to runs", directory::writtenBytes);
+        metrics.counter("lsm.dumps", "dumps", "Memtables written to runs", dumps::sum);
+        metrics.counter("lsm.compactions", "compactions", "Completed compactions", compactions::sum);
+    }
+
+    /** Returns the latest checkpoint. Thread-safe. */
+    public Optional<Checkpoint> latestCheckpoint() {
+        return checkpoints == null ? Optional.empty() : checkpoints.latest();
+    }
+
+    /** Returns the version in a checkpoint. Reads the runs of memory tables, but not those of LSM tables. */
+    public DatabaseVersion load(Checkpoint checkpoint) {
+        measureCheckpoint();
+        return NamedStore.replaceAll(checkpoint.version(), named -> {
+            if (isLsm(named)) {
+                return StoreTransitions.fork(named.store());
+            }
+            SortedStore loaded = named.store().detach();
+            savedCopies.put(loaded, named.store());
+            return loaded;
+        });
+    }
+
+    private boolean isLsm(NamedStore named) {
+        return stores.engineOf(named.table()) == TableEngine.LSM;
+    }
+
+    /**
+     * Writes the confirmed memtables of LSM tables to runs. Writes no manifest.
+     *
+     * @param all whether to include small memtables
+     * @param pacer called frequently; may sleep
+     */
+    public void dump(boolean all, Runnable pacer) {
+        List<NamedStore> confirmed = NamedStore.allOf(confirmed());
+        dump(confirmed, all ? 0 : inlineBytes(confirmed), pacer);
+    }
+
+    private long inlineBytes(List<NamedStore> confirmed) {
+        return Math.min(
+                MAX_INLINE_BYTES, stores.memtableBytes() / INLINE_SHARE_DIVISOR / Math.max(1, confirmed.size()));
+    }
+
+    private void dump(List<NamedStore> confirmed, long inlineBytes, Runnable pacer) {
+        confirmed.forEach(named -> StoreTransitions.advance(named.store()));
+        dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
+        for (NamedStore named : confirmed) {
+            if (isLsm(named)
+                    && (named.store().heapBytes() > inlineBytes
+                            || StoreStatus.of(named.store()).slowedByTombstones())) {
+                StoreTransitions.freeze(named.store());
+            }
+        }
+        advanceOpenVersions();
+        dumpFrozen(confirmed, pacer);
+        confirmed.stream().filter(named -> !isLsm(named)).forEach(named -> StoreTransitions.load(named.store()));
+        advanceOpenVersions();
+    }
+
+    private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
+        for (NamedStore named : confirmed) {
+            dumps.add(stores.diskSpace(named.index()).dumpFrozen(named.store(), pacer));
+        }
+    }
+
+    /** Removes already dumped entries from the memtables of versions that were derived during a dump. */
+    public void advanceOpenVersions() {
+        NamedStore.storesOf(openVersions.get()).forEach(StoreTransitions::advance);
+    }
+
+    /**
+     * Dumps a confirmed version, copies its changed memory tables to runs, and writes a manifest. The checkpoint is
+     * durable on return.
+     */
+    public Checkpoint checkpoint(DatabaseVersion version, byte[] properties, Runnable pacer) {
+        List<NamedStore> confirmed = NamedStore.allOf(version);
+        long inlineBytes = inlineBytes(confirmed);
+        dump(confirmed, inlineBytes, pacer);
+        Map<SortedStore, SortedStore> copies = new WeakHashMap<>();
+        DatabaseVersion saved = NamedStore.replaceAll(version, named -> {
+            if (named.table().name().isTemporary()) {
+                return SortedStore.empty();
+            }
+            if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
+                return StoreTransitions.fork(named.store());
+            }
+            SortedStore unchanged = savedCopies.get(named.store());
+            SortedStore copy = unchanged != null
+                    ? unchanged
+                    : stores.diskSpace(named.index()).copy(named.store(), pacer);
+            copies.put(named.store(), copy);
+            return copy;
+        });
+        Checkpoint checkpoint = Objects.requireNonNull(checkpoints).write(saved, properties);
+        savedCopies = copies;
+        measureCheckpoint();
+        return checkpoint;
+    }
+
+    private void measureCheckpoint() {
+        latestCheckpoint()
+                .ifPresent(latest -> checkpointedBytes =
+                        StorageUsage.of(stores, latest.version()).diskBytes());
+    }
+
+    /** Returns whether a checkpoint would free much disk space, as after DROP TABLE. Thread-safe. */
+    public boolean checkpointFreesSpace(StorageUsage usage) {
+        return checkpointedBytes - usage.diskBytes() > MIN_RECLAIMED_BYTES + usage.diskBytes() / 8;
+    }
+
+    /** Schedules the merge of all layers of the selected tables and their indexes. */
+    public void requestFullCompaction(Predicate<TableDef> tables) {
+        compactor.requestFull(NamedStore.allOf(confirmed()).stream()
+                .filter(named -> tables.test(named.table()))
+                .toList());
+    }
+
+    public boolean isCompactingFully() {
+        return compactor.isCompactingFully();
+    }
+
+    /** Selects the next compaction. Call after each dump. */
+    public void planCompactions() {
+        compactor.plan(NamedStore.allOf(confirmed()));
+    }
+
+    public boolean isCompacting() {
+        return compactor.current() != null;
+    }
+
+    /** Continues the current compaction for a short time, and returns whether it has installed new runs. */
+    public boolean compactStep() {
+        Compaction compaction = compactor.current();
+        try {
+            if (compaction == null || !compaction.step()) {
+                return false;
+            }
+            compaction.install(currentStores());
+        } catch (RuntimeException | Error e) {
+            compactor.abort();
+            throw e;
+        }
+        if (compaction.isFinished()) {
+            compactor.end(compaction);
+            compactions.increment();
+        }
+        measureCheckpoint();
+        planCompactions();
+        return true;
+    }
+
+    /** Rewrites the manifest, with the same CSN, if that frees the inputs of compactions. */
+    public void refreshManifest() {
+        Checkpoint latest = latestCheckpoint().orElse(null);
+        if (latest == null || checkpoints == null) {
+            return;
+        }
+        Set<Run> current = StoreTransitions.reachableRuns(NamedStore.storesOf(List.of(latest.version())));
+        long replacedBytes = latest.runs().stream()
+                .filter(run -> !current.contains(run))
+                .mapToLong(Run::sizeBytes)
+                .sum();
+        if (replacedBytes > (isCompacting() ? MIN_RECLAIMED_BYTES : 0)) {
+            checkpoints.write(latest.version(), latest.properties());
+        }
+    }
+
+    /** Runs all due compactions to completion, and deletes obsolete runs. Writes no manifest. */
+    public void compact() {
+        planCompactions();
+        while (isCompacting()) {
+            if (compactStep()) {
+                sweep();
+            }
+        }
+        sweep();
+    }
+
+    private Set<SortedStore> currentStores() {
+        List<DatabaseVersion> versions = new ArrayList<>(openVersions.get());
+        latestCheckpoint().ifPresent(checkpoint -> versions.add(checkpoint.version()));
+        return NamedStore.storesOf(versions);
+    }
+
+    /** Deletes the runs that neither readers nor recovery can need. */
+    public void sweep() {
+        stores.directory().sweep(() -> {
+            Set<SortedStore> roots = currentStores();
+            stores.roots().forEach(holder -> roots.addAll(holder.get()));
+            Set<Run> runs = StoreTransitions.reachableRuns(roots);
+            runs.addAll(checkpointRuns());
+            compactor.started().forEach(compaction -> runs.addAll(compaction.inputRuns()));
+            return runs;
+        });
+    }
+
+    private Set<Run> checkpointRuns() {
+        return checkpoints == null ? Set.of() : checkpoints.neededRuns();
+    }
+
+    /** Closes all runs, and deletes those that the checkpoint does not need. Idempotent. */
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            HeapBudget.OPEN_DATABASES.decrementAndGet();
+            try {
+                compactor.abort();
+            } finally {
+                stores.directory().close(checkpointRuns());
+            }
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package org.tarndb.txn.recovery;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StorageUsage;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.txn.commit.CommitPipeline;
+
+/** The scheduler for an in-memory database with LSM tables. It has no thread: committers take turns doing the work. */
+public final class InlineMaintenance implements MaintenanceScheduler {
+    private static final System.Logger LOGGER = System.getLogger(InlineMaintenance.class.getName());
+
+    private final Waits waits;
+    private final CommitPipeline pipeline;
+    private final StoreMaintenance maintenance;
+
+    /** Set when the thread that most recently asked for a turn has finished. */
+    private final AtomicReference<Signal> lastTurn = new AtomicReference<>(new Signal());
+
+    public InlineMaintenance(Waits waits, CommitPipeline pipeline, StoreMaintenance maintenance) {
+        this.waits = waits;
+        this.pipeline = pipeline;
+        this.maintenance = maintenance;
+        lastTurn.get().set();
+        maintenance.follow(pipeline::openVersions);
+    }
+
+    @Override
+    public void afterCommit(long bytes) {
+        if (bytes < UNKNOWN_BYTES && !isDumpDue()) {
+            return;
+        }
+        try {
+            exclusively(() -> {
+                if (isDumpDue()) {
+                    maintenance.dump(false, () -> {});
+                }
+                maintenance.compact();
+            });
+        } catch (TarnException e) {
+            // The commit has succeeded and must not appear to fail. The next one tries again.
+            LOGGER.log(System.Logger.Level.DEBUG, "Could not write temporary runs", e);
+        }
+    }
+
+    private boolean isDumpDue() {
+        return StorageUsage.of(maintenance.stores(), pipeline.confirmed()).dumpDue();
+    }
+
+    @Override
+    public void dump() {
+        exclusively(() -> maintenance.dump(true, () -> {}));
+    }
+
+    @Override
+    public void compact(Predicate<TableDef> tables, Cancellation cancellation) {
+        exclusively(() -> {
+            maintenance.requestFullCompaction(tables);
+            maintenance.compact();
+        });
+    }
+
+    @Override
+    public void close() {
+        exclusively(maintenance::close);
+    }
+
+    private void exclusively(Runnable work) {
+        Signal done = new Signal();
+        try {
+            waits.awaitUninterruptibly(lastTurn.getAndSet(done));
+            work.run();
+        } finally {
+            done.set();
+        }
+    }
+}
