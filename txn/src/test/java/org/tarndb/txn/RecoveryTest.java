@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.COMPLETE;
 import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.PREPARED;
 
 import java.nio.file.Path;
@@ -223,7 +224,7 @@ class RecoveryTest {
         checkpoint(db);
         db = crashAndOpen(db, BUILD_THREADS);
         db.load(3, 30);
-        assertEquals(PREPARED, manualBuild(db).step());
+        assertEquals(COMPLETE, manualBuild(db).step());
         db.scheduler.background("tarn-build").release();
         close(db);
         db = open();

@@ -25,6 +25,7 @@ import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
+import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.ResultBuffer;

@@ -77,7 +77,6 @@ final class TreeCursor<V> implements Cursor<V> {
         return entryLeaf().keyEnd(entry);
     }
 
-
     @SuppressWarnings("unchecked") // All stored values have type V.
     @Override
     public V value() {
