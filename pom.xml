@@ -29,7 +29,9 @@
     <module>extensions/snapshots-dynamodb</module>
     <module>testing/interop</module>
     <module>extensions/snapshots-s3</module>
+    <module>extensions/server</module>
     <module>cli</module>
+    <module>extensions/remote-shell</module>
     <module>extensions/snapshots-demo</module>
     <module>extensions/hibernate</module>
     <module>extensions/flyway</module>
@@ -182,6 +184,16 @@
         <artifactId>tarn-snapshots</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-remote-shell</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>

@@ -76,6 +76,26 @@
       </dependencies>
     </profile>
     <profile>
+      <id>server</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-server</artifactId>
+          <version>${tarn.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>remote-shell</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-remote-shell</artifactId>
+          <version>${tarn.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>snapshots</id>
       <dependencies>
         <dependency>

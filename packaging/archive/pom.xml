@@ -22,6 +22,14 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-remote-shell</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-snapshots</artifactId>
     </dependency>
     <dependency>

@@ -83,6 +83,16 @@
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>
+        <artifactId>tarn-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-remote-shell</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
         <artifactId>tarn-snapshots-s3</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,6 +17,16 @@
   <dependencies>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-server</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-cli</artifactId>
     </dependency>
     <dependency>

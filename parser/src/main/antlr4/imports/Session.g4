@@ -84,6 +84,20 @@ showVariable
     : SHOW variableName
     ;
 
+sessionStatement
+    : sessionAction
+    ;
+
+sessionAction
+    : PREPARE identifier (LPAREN typeName (COMMA typeName)* RPAREN)? AS dataStatement         # prepare
+    | EXECUTE identifier (LPAREN expression (COMMA expression)* RPAREN)?                      # execute
+    | DEALLOCATE PREPARE? (identifier | ALL)                                                  # deallocate
+    | DECLARE identifier (INSENSITIVE | NO SCROLL)* CURSOR ((WITH | WITHOUT) HOLD)? FOR query # declareCursor
+    | (FETCH | MOVE) (NEXT | FORWARD? (EXACT_NUMBER | ALL)?) (FROM | IN)? identifier          # fetchCursor
+    | CLOSE (identifier | ALL)                                                                # closeCursor
+    | DISCARD (ALL | PLANS | SEQUENCES | TEMP | TEMPORARY)                                    # discard
+    ;
+
 explain
     : EXPLAIN (LPAREN explainOption (COMMA explainOption)* RPAREN | (ANALYZE | ANALYSE)? VERBOSE?) statement
     ;

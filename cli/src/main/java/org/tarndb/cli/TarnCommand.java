@@ -10,7 +10,13 @@ import picocli.CommandLine.Command;
 @Command(
         name = "tarn",
         description = "Tools for the Tarn database.",
-        subcommands = {ShellCommand.class, DumpCommand.class, BackupCommand.class, CheckCommand.class, DemoCommand.class
+        subcommands = {
+            ShellCommand.class,
+            ServerCommand.class,
+            DumpCommand.class,
+            BackupCommand.class,
+            CheckCommand.class,
+            DemoCommand.class
         })
 public final class TarnCommand {
     public static void main(String[] args) {

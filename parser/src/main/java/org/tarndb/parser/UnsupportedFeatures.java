@@ -27,8 +27,10 @@ final class UnsupportedFeatures {
             new Feature(
                     "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:CONSTRAINT |TRUSTED |PROCEDURAL )*" + OBJECTS,
                     "$1 $2"),
-            new Feature("(CALL|CLOSE|CLUSTER|DEALLOCATE|DECLARE|DISCARD|EXECUTE|FETCH|LISTEN|LOAD|MOVE)", "$1"),
-            new Feature("(NOTIFY|PREPARE TRANSACTION|PREPARE|SECURITY LABEL|UNLISTEN)", "$1"),
+            new Feature("(CALL|CLUSTER|LISTEN|LOAD)", "$1"),
+            new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
+            new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
+            new Feature("(NOTIFY|PREPARE TRANSACTION|SECURITY LABEL|UNLISTEN)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|REFRESH MATERIALIZED VIEW|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
             new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA))", "$1"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS \\(", "a composite type"),

@@ -10,7 +10,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,11 +19,6 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.shell.output.ResultRows;
-import org.tarndb.cli.support.DatabaseUrl;
-import org.tarndb.jdbc.CopyStreams;
-import org.tarndb.jdbc.IndexBuildWatcher;
-import org.tarndb.jdbc.TransactionProbe;
-import org.tarndb.planner.api.IndexBuildProgress;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */
 final class Client implements AutoCloseable {
@@ -34,28 +29,23 @@ final class Client implements AutoCloseable {
             WHERE publication_name IS NULL AND ended IS NULL
             ORDER BY id DESC, rows_total - rows_done DESC NULLS LAST""";
 
-    /** An operation on a JDBC statement. */
-    @FunctionalInterface
-    interface Work {
-        void run(Statement statement) throws SQLException, IOException;
-    }
+    private static final Set<String> QUERY_VERBS = Set.of("SELECT", "TABLE", "VALUES", "WITH");
 
-    private final DatabaseUrl url;
+    private final ShellDriver driver;
     private final Output output;
     private final Connection connection;
 
     private volatile CountDownLatch canceled = new CountDownLatch(1);
     private volatile @Nullable Statement running;
-    private volatile @Nullable IndexBuildProgress build;
 
     /** A second connection that reads progress while the first is busy. */
     @GuardedBy("this")
     private @Nullable Connection monitor;
 
-    Client(DatabaseUrl url, Output output) throws SQLException {
-        this.url = url;
+    Client(ShellDriver driver, Output output) throws SQLException {
+        this.driver = driver;
         this.output = output;
-        this.connection = url.connect();
+        this.connection = driver.connect();
         printWarnings(connection.getWarnings());
     }
 
@@ -63,17 +53,20 @@ final class Client implements AutoCloseable {
         return connection;
     }
 
-    boolean isInMemory() {
-        return url.isInMemory();
+    ShellDriver driver() {
+        return driver;
+    }
+
+    boolean isOpen() throws SQLException {
+        return driver.isOpen(connection);
     }
 
     boolean inTransaction() throws SQLException {
-        return connection.isValid(0)
-                && connection.unwrap(TransactionProbe.class).inTransaction();
+        return isOpen() && driver.inTransaction(connection);
     }
 
     /** Runs an operation that {@link #cancel} can stop. */
-    void run(Work work) throws SQLException, IOException {
+    void run(ShellDriver.Work work) throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
             running = statement;
@@ -106,32 +99,26 @@ final class Client implements AutoCloseable {
         try (Reader data = entry.isCopyFromStdin() ? script.copyData() : null) {
             run(statement -> {
                 if (entry.isCopyToStdout()) {
-                    copyOut(statement, entry);
-                    return;
+                    output.write((out, screen) -> driver.copyOut(statement, entry.text(), out));
+                } else if (data != null) {
+                    output.status(entry.tag(driver.copyIn(statement, entry.text(), data)));
+                    printWarnings(statement.getWarnings());
+                } else if (QUERY_VERBS.contains(entry.verb())) {
+                    driver.stream(statement, query -> executeAndPrint(query, entry));
+                } else {
+                    executeAndPrint(statement, entry);
                 }
-                if (data != null) {
-                    statement.unwrap(CopyStreams.class).setCopyInput(data);
-                }
-                executeAndPrint(statement, entry);
             });
         }
     }
 
-    private void copyOut(Statement statement, ScriptEntry entry) throws SQLException, IOException {
-        output.write((out, screen) -> {
-            statement.unwrap(CopyStreams.class).setCopyOutput(out);
-            statement.execute(entry.text());
-        });
-    }
-
     private void executeAndPrint(Statement statement, ScriptEntry entry) throws SQLException, IOException {
-        build = null;
-        statement.unwrap(IndexBuildWatcher.class).setIndexBuildListener(progress -> build = progress);
+        Progress.Source build = driver.watchBuild(statement);
         boolean hasRows;
-        try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : this::buildStatus)) {
+        try (Progress bar = output.progress(entry.verb().equals("PUBLISH") ? this::publishStatus : build)) {
             hasRows = statement.execute(entry.text());
         }
-        if (!connection.isValid(0)) {
+        if (!isOpen()) {
             output.status(entry.tag(0));
             return;
         }
@@ -144,7 +131,7 @@ final class Client implements AutoCloseable {
             output.status(entry.tag(statement.getLargeUpdateCount()));
         }
         // The warnings of an online build only repeat its progress.
-        if (build == null) {
+        if (build.poll() == null) {
             printWarnings(statement.getWarnings());
         }
     }
@@ -155,24 +142,12 @@ final class Client implements AutoCloseable {
         }
     }
 
-    private Progress.@Nullable Status buildStatus() {
-        IndexBuildProgress progress = build;
-        if (progress == null) {
-            return null;
-        }
-        String label = progress.phase().toLowerCase(Locale.ROOT) + " " + progress.index()
-                + (progress.waitReason() == null
-                        ? ""
-                        : " (waiting for " + progress.waitReason().toLowerCase(Locale.ROOT) + ")");
-        return new Progress.Status(label, progress.rowsDone(), progress.rowsTotal(), progress.rowsPerSecond(), "rows");
-    }
-
     private synchronized Progress.@Nullable Status publishStatus() throws SQLException {
-        if (!connection.isValid(0)) {
+        if (!isOpen()) {
             return null;
         }
         if (monitor == null) {
-            monitor = url.connect();
+            monitor = driver.connect();
         }
         try (Statement statement = monitor.createStatement();
                 ResultSet run = statement.executeQuery(PUBLISH_PROGRESS)) {
@@ -188,7 +163,7 @@ final class Client implements AutoCloseable {
         Statement statement = running;
         try {
             if (statement != null) {
-                statement.cancel();
+                driver.cancel(statement);
             }
         } catch (SQLException e) {
             // The statement has just finished.

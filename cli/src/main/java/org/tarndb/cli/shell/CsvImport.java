@@ -35,7 +35,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
-import org.tarndb.jdbc.CopyStreams;
+import org.tarndb.parser.print.SqlPrinter;
 
 /** The import of a CSV file with a header line. A first pass infers the column types, and COPY loads the rows. */
 final class CsvImport {
@@ -84,7 +84,13 @@ final class CsvImport {
     }
 
     /** Reads the table's column types, and returns false if it does not exist. */
-    private boolean describeTable() throws SQLException {
+    private boolean describeTable() throws SQLException, IOException {
+        // On a server, an error would abort the open transaction.
+        if (client.inTransaction()
+                && client.strings("SELECT 1 WHERE to_regclass(" + SqlPrinter.quoteLiteral(table) + ") IS NOT NULL")
+                        .isEmpty()) {
+            return false;
+        }
         try (Statement statement = client.connection().createStatement();
                 ResultSet rows = statement.executeQuery("DESCRIBE " + table)) {
             while (rows.next()) {
@@ -208,9 +214,9 @@ final class CsvImport {
         String sql = "COPY " + table + " (" + String.join(", ", columns)
                 + ") FROM STDIN (FORMAT csv, HEADER, DELIMITER '" + delimiter + "'" + forceNull + ")";
         client.run(statement -> {
-            statement.unwrap(CopyStreams.class).setCopyInput(rewind(file));
+            BufferedReader data = rewind(file);
             try (Progress bar = progress("loading", file)) {
-                rowCount = statement.executeLargeUpdate(sql);
+                rowCount = client.driver().copyIn(statement, sql, data);
             }
         });
     }

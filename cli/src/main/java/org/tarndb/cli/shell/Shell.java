@@ -68,10 +68,9 @@ final class Shell {
                 terminal,
                 client.connection(),
                 Arrays.stream(MetaCommand.values()).map(MetaCommand::spelling).toList());
-        output.status("Tarn " + client.connection().getMetaData().getDatabaseProductVersion()
-                + (client.isInMemory() ? ", in memory (nothing is saved)" : "") + ". Type \\? for help, \\q to quit.");
+        output.status(client.driver().describe(client.connection()) + ". Type \\? for help, \\q to quit.");
         ScriptEntry unfinished = null;
-        while (!quit && client.connection().isValid(0)) {
+        while (!quit && client.isOpen()) {
             String text = editor.read(
                     client.inTransaction() ? "tarn=*> " : "tarn=> ",
                     unfinished == null ? "" : unfinished.text() + "\n");
@@ -163,7 +162,11 @@ final class Shell {
             if (Commands.isBrokenPipe(e)) {
                 quit = true;
             } else {
-                output.error(e, name, line, sql);
+                output.error(
+                        e instanceof SQLException error ? client.driver().translate(error, sql == null ? "" : sql) : e,
+                        name,
+                        line,
+                        sql);
             }
             return false;
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Signals;
@@ -30,7 +31,10 @@ import picocli.CommandLine.Parameters;
 public final class ShellCommand extends BaseCommand {
     private final StandardStreams streams;
 
-    @Parameters(arity = "0..1", paramLabel = "DATABASE", description = "A directory or JDBC URL (default: in memory).")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DATABASE",
+            description = "A directory, JDBC URL or postgresql:// address (default: in memory).")
     String database = DatabaseUrl.IN_MEMORY;
 
     @Option(
@@ -78,7 +82,7 @@ public final class ShellCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException {
         try (Terminal terminal = openTerminal();
                 Output output = new Output(streams, terminal, format);
-                Client client = new Client(DatabaseUrl.of(database).allowing("*"), output)) {
+                Client client = new Client(driver(), output)) {
             Shell shell = new Shell(client, output, LineSource.of(streams.in()), continueOnError);
             if (terminal != null && commands.isEmpty() && files.isEmpty()) {
                 shell.interact(terminal);
@@ -92,6 +96,17 @@ public final class ShellCommand extends BaseCommand {
             }
             return shell.exitCode();
         }
+    }
+
+    private ShellDriver driver() {
+        if (!database.matches("(jdbc:)?postgres(ql)?://.*")) {
+            return new EmbeddedDriver(DatabaseUrl.of(database).allowing("*"));
+        }
+        return ServiceLoader.load(ShellDriver.Provider.class)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "connecting to a server requires org.tarndb:tarn-remote-shell on the class path"))
+                .forAddress(database);
     }
 
     /** Exits if there is no statement to cancel, because the main thread may be blocked on standard input. */

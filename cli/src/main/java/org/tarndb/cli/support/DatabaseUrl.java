@@ -3,6 +3,7 @@ package org.tarndb.cli.support;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.TarnDriver;
 
 /** The JDBC URL of a database that is named on the command line. */
@@ -33,10 +34,11 @@ public record DatabaseUrl(String url) {
         return withDefault("create", "false");
     }
 
-    private DatabaseUrl withDefault(String property, String value) {
+    /** Returns a URL with a property set, unless the value is null or the URL already has that property. */
+    public DatabaseUrl withDefault(String property, @Nullable Object value) {
         String prefix = ";" + property + "=";
         boolean isSet = url.toLowerCase(Locale.ROOT).replace(" ", "").contains(prefix);
-        return isSet ? this : new DatabaseUrl(url + prefix + value);
+        return isSet || value == null ? this : new DatabaseUrl(url + prefix + value);
     }
 
     public boolean isInMemory() {

@@ -67,6 +67,7 @@ statement
     | resetVariable
     | showCatalog
     | showVariable
+    | sessionStatement
     | explain
     | checkpoint
     | backup

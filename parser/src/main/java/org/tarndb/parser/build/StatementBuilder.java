@@ -34,6 +34,7 @@ import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
@@ -162,6 +163,11 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitStartTransaction(TarnParser.StartTransactionContext context) {
         Position position = source.position(context);
         return new StartTransaction(modes(context.transactionModes(), position), position);
+    }
+
+    @Override
+    public Statement visitSessionStatement(TarnParser.SessionStatementContext context) {
+        return new SessionStatement(context.accept(new SessionStatementBuilder(builders)), source.position(context));
     }
 
     @Override

@@ -69,6 +69,7 @@ import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
@@ -493,6 +494,47 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
     public SqlBuffer visitRollback(Rollback node) {
         out.add("ROLLBACK");
         return node.savepoint() == null ? out : out.add(" TO SAVEPOINT ").name(node.savepoint());
+    }
+
+    @Override
+    public SqlBuffer visitSessionStatement(SessionStatement statement) {
+        SessionStatement.Action action = statement.action();
+        if (action instanceof SessionStatement.Prepare node) {
+            return out.add("PREPARE ")
+                    .name(node.name())
+                    .clause(" (", node.types(), out::type)
+                    .addIf(!node.types().isEmpty(), ")")
+                    .add(" AS ")
+                    .statement(node.statement());
+        }
+        if (action instanceof SessionStatement.Execute node) {
+            return out.add("EXECUTE ")
+                    .name(node.name())
+                    .clause(" (", node.arguments(), out::expression)
+                    .addIf(!node.arguments().isEmpty(), ")");
+        }
+        if (action instanceof SessionStatement.Deallocate node) {
+            return node.name() == null
+                    ? out.add("DEALLOCATE ALL")
+                    : out.add("DEALLOCATE ").name(node.name());
+        }
+        if (action instanceof SessionStatement.Declare node) {
+            return out.add("DECLARE ")
+                    .name(node.name())
+                    .add(node.hold() ? " CURSOR WITH HOLD FOR " : " CURSOR FOR ")
+                    .query(node.query());
+        }
+        if (action instanceof SessionStatement.Fetch node) {
+            return out.add((node.move() ? "MOVE " : "FETCH ") + (node.count() == Long.MAX_VALUE ? "ALL" : node.count())
+                            + " FROM ")
+                    .name(node.name());
+        }
+        if (action instanceof SessionStatement.Close node) {
+            return node.name() == null
+                    ? out.add("CLOSE ALL")
+                    : out.add("CLOSE ").name(node.name());
+        }
+        return out.add("DISCARD " + action);
     }
 
     @Override

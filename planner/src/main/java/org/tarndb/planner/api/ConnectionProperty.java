@@ -54,6 +54,14 @@ public enum ConnectionProperty {
             true,
             "25%",
             "Memory for queries, uncommitted changes and time travel, as a size or a percentage of the maximum heap"),
+    LISTEN("listen", true, "", "Port, or address and port, on which to serve PostgreSQL clients"),
+    TLS_CERTIFICATE("tls_certificate", true, "", "PEM file with the server's certificate chain"),
+    TLS_KEY("tls_key", true, "", "PEM file with the server's private key"),
+    ALLOW_PLAINTEXT(
+            "allow_plaintext", true, "false", "Whether a non-loopback address works without TLS", "false", "true"),
+    MAX_CONNECTIONS("max_connections", true, "1000", "Maximum number of network connections"),
+    CLIENT_TIMEOUT("client_timeout", true, "60s", "How long a client may take to log in, or pause within a message"),
+    PASSWORD_FILE("password_file", true, "", "File with the administrator's first password; created if missing"),
     KEEP_OPEN(
             "keep_open",
             true,

@@ -2,6 +2,7 @@ package org.tarndb.planner.api;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,12 @@ public record IndexBuildProgress(
         List<String> waitsFor) {
     public IndexBuildProgress {
         waitsFor = List.copyOf(waitsFor);
+    }
+
+    /** Describes the current work for a progress bar, such as {@code scanning orders_idx}. */
+    public String activity() {
+        return phase.toLowerCase(Locale.ROOT) + " " + index
+                + (waitReason == null ? "" : " (waiting for " + waitReason.toLowerCase(Locale.ROOT) + ")");
     }
 
     /** Returns the percentage of rows scanned, from 0 to 100. */

@@ -41,6 +41,7 @@ public final class TableChecks {
                         ErrorCode.CHECK_VIOLATION,
                         "new row for table \"" + table.name() + "\" violates check constraint \"" + check.def.name()
                                 + "\"")
+                .withSubject(table.name().constraintSubject(check.def.name()))
                 .withDetail("Condition " + check.def.sql() + " is false for row " + table.describeKey(key)
                         + describe(table, check.condition, row) + ".");
     }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,15 @@ public interface SessionServices {
     }
 
     default List<String> settingNames() {
+        return List.of();
+    }
+
+    default int processId() {
+        throw noSession();
+    }
+
+    /** Returns the network connections of the database. */
+    default Collection<ClientConnection> connections() {
         return List.of();
     }
 

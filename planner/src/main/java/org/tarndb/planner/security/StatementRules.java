@@ -58,6 +58,7 @@ import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
@@ -102,6 +103,8 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         allow(Analyze.class, CreateExtension.class);
         // Each statement of the block is checked when it runs.
         allow(DoBlock.class);
+        // The statement that this one prepares or opens is checked when it runs.
+        allow(SessionStatement.class);
         // The plans of these carry their RequiredPrivileges.
         allow(Query.class, Insert.class, Update.class, Delete.class, Merge.class, WithStatement.class);
         // These check the schema, and any referenced table, when they resolve it.

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -202,14 +204,22 @@ public final class DatabaseRegistry implements SessionFactory {
                         throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + key + "\" does not exist");
                     }
                     preloader.start();
+                    ServerSettings server =
+                            settings.value(ConnectionProperty.LISTEN).isEmpty()
+                                    ? null
+                                    : ServerHost.parse(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
+                    warnings = new ArrayList<>(engine.database().recoveryWarnings());
+                    if (server != null) {
+                        warnings.addAll(engine.listen(server, access));
+                    }
                     openedWith = settings;
                     keepOpen = parsed.keepOpen()
                             || (settings.isInMemory()
                                     && !isPrivate(settings)
                                     && !settings.isSet(ConnectionProperty.KEEP_OPEN));
-                    warnings = engine.database().recoveryWarnings();
+
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
                 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -19,9 +20,9 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
@@ -38,12 +39,35 @@ final class DefaultPreparedSql implements PreparedSql {
     private @Nullable DefaultPreparedSql retyped;
 
     private List<@Nullable SqlType> retypedFor = List.of();
+    /** Whether a client relies on the parameter and result types of the first plan. */
+    private boolean fixedTypes;
 
     DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
         this.parsed = parsed;
         this.planned = planned;
         this.kind = kindOf(parsed.statement(), planned);
+    }
+
+    /** Prepares a statement whose parameter types do not depend on the values, and whose result type must not change. */
+    static DefaultPreparedSql withFixedTypes(
+            DefaultSession session,
+            ParsedStatement parsed,
+            List<@Nullable SqlType> declared,
+            Cancellation cancellation) {
+        DefaultPreparedSql prepared = session.prepare(
+                declared.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, declared), cancellation);
+        if (!prepared.isTyped()) {
+            // With a list of types, planning reports its error instead of waiting for the values.
+            return withFixedTypes(session, parsed, Collections.<@Nullable SqlType>singletonList(null), cancellation);
+        }
+        prepared.fixedTypes = true;
+        return prepared;
+    }
+
+    /** Returns whether the current plan can be used for some parameter values. */
+    boolean accepts(Parameters values) {
+        return fixedTypes || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
     }
 
     private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
@@ -80,13 +104,24 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Resolves the statement's names again if the session's search path has changed. */
     void followSearchPath(Cancellation cancellation) {
-        SearchPath path = session.searchPath();
-        if (!path.equals(parsed.path())) {
-            ParsedStatement reparsed = session.engine().parse(sql(), path, cancellation);
-            planned = session.prepare(reparsed, cancellation).planned;
-            parsed = reparsed;
-            retyped = null;
+        if (!session.searchPath().equals(parsed.path())) {
+            replan(cancellation);
         }
+    }
+
+    /** Returns whether the statement's names may now denote other objects. */
+    boolean isStale() {
+        return planned.catalog() != session.catalog() || !session.searchPath().equals(parsed.path());
+    }
+
+    void replan(Cancellation cancellation) {
+        ParsedStatement reparsed = session.engine().parse(sql(), session.searchPath(), cancellation);
+        DefaultPreparedSql fresh = fixedTypes
+                ? withFixedTypes(session, reparsed, parsed.parameterTypes(), cancellation)
+                : session.prepare(reparsed, cancellation);
+        setPlanned(fresh.planned);
+        parsed = fresh.parsed;
+        retyped = null;
     }
 
     /** Returns false if the statement cannot be planned without the types of its parameter values. */
@@ -107,7 +142,16 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     void setPlanned(PlannedStatement newer) {
+        if (fixedTypes && !resultType(newer).equals(resultType(planned))) {
+            throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
+        }
         planned = newer;
+    }
+
+    private static List<SqlType.Field> resultType(PlannedStatement statement) {
+        return statement.plan().columns().stream()
+                .map(column -> new SqlType.Field(column.label(), column.type()))
+                .toList();
     }
 
     @Override

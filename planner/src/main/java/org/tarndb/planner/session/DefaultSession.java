@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.FunctionInfo;
@@ -61,7 +62,13 @@ public final class DefaultSession implements Session {
     /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
     private static final int MAX_ATTEMPTS = 10;
 
+    /** The timeout that also disables {@code statement_timeout}, for callers that apply it themselves. */
+    static final long NO_TIMEOUT = -1;
+
     private final SqlEngine engine;
+    private final int processId;
+    private final FunctionServices services = new FunctionServices(this);
+    private final SessionObjects objects = new SessionObjects();
     private final SessionTransaction transaction;
     private final SessionSettings settings;
 
@@ -95,16 +102,11 @@ public final class DefaultSession implements Session {
         this.onClose = onClose;
         this.engine = engine;
         this.memory = engine.database().newSessionMemory();
+        this.processId = engine.nextProcessId();
         this.transaction = new SessionTransaction(
                 engine.database(), new SessionRowEvaluator(engine.checks(), this::currentContext));
         this.settings = new SessionSettings(
-                this,
-                new SessionInfo(
-                        "tarn",
-                        SearchPath.DEFAULT,
-                        Catalog.SQL_NAME,
-                        ZoneId.systemDefault(),
-                        new FunctionServices(this)));
+                this, new SessionInfo("tarn", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneId.systemDefault(), services));
     }
 
     // Statements
@@ -137,7 +139,7 @@ public final class DefaultSession implements Session {
     PlannedStatement plan(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            return engine.plan(parsed, transaction.view(), context);
+            return plan(parsed, transaction.view(), context);
         } finally {
             context.close();
         }
@@ -171,6 +173,15 @@ public final class DefaultSession implements Session {
                             List.of(),
                             RequiredPrivileges.NONE));
         }
+    }
+
+    private PlannedStatement plan(ParsedStatement parsed, ReadView view, StatementContext context) {
+        if (!(parsed.statement() instanceof SessionStatement node)) {
+            return engine.plan(parsed, view, context);
+        }
+        CommandPlan plan =
+                new SessionCommands(this).plan(node.action(), parsed.parameterTypes(), context.cancellation());
+        return PlannedStatement.of(plan, Map.of(), view, List.of(), RequiredPrivileges.NONE);
     }
 
     /** Returns the context of the running statement, or one without parameter values outside a statement. */
@@ -245,12 +256,12 @@ public final class DefaultSession implements Session {
             endTransaction(transaction::commit);
         } else {
             transaction.rollback();
-            settings.endTransaction(false);
+            afterTransaction(false);
         }
     }
 
     private long limitNanos(long timeoutNanos) {
-        return timeoutNanos == 0 ? settings.timeoutNanos() : timeoutNanos;
+        return timeoutNanos == 0 ? settings.timeoutNanos() : Math.max(0, timeoutNanos);
     }
 
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
@@ -283,9 +294,7 @@ public final class DefaultSession implements Session {
 
     private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
         DefaultPreparedSql prepared =
-                statement.isTyped() && ParameterTyping.fits(statement.parameterTypes(), parameters)
-                        ? statement
-                        : statement.forValues(parameters, cancellation);
+                statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = context(parameters, cancellation);
         context.setCopyStreams(copyInput, copyOutput);
         Pin pin = pinFor(prepared);
@@ -438,8 +447,8 @@ public final class DefaultSession implements Session {
     /** Returns a plan that is valid for the view, replanning the statement if necessary. */
     private StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
-        if (!planned.isValidFor(view, context)) {
-            planned = engine.plan(prepared.parsed(), view, context);
+        if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
+            planned = plan(prepared.parsed(), view, context);
             prepared.setPlanned(planned);
         }
         identity.authorize(prepared.parsed().statement(), view);
@@ -564,15 +573,20 @@ public final class DefaultSession implements Session {
         } catch (TarnException e) {
             throw identity.redact(e, null);
         } finally {
-            settings.endTransaction(committed);
+            afterTransaction(committed);
         }
+    }
+
+    private void afterTransaction(boolean committed) {
+        objects.endTransaction(committed);
+        settings.endTransaction(committed);
     }
 
     @Override
     public void rollback() {
         requireOpen();
         transaction.rollback();
-        settings.endTransaction(false);
+        afterTransaction(false);
     }
 
     @Override
@@ -729,6 +743,18 @@ public final class DefaultSession implements Session {
         return transaction.view();
     }
 
+    int processId() {
+        return processId;
+    }
+
+    FunctionServices services() {
+        return services;
+    }
+
+    SessionObjects objects() {
+        return objects;
+    }
+
     SqlEngine engine() {
         return engine;
     }
@@ -740,7 +766,7 @@ public final class DefaultSession implements Session {
         return !sessionCancellation.isCancelled();
     }
 
-    private void requireOpen() {
+    void requireOpen() {
         sessionCancellation.throwIfCancelled();
     }
 
@@ -754,10 +780,8 @@ public final class DefaultSession implements Session {
                 memory.close();
                 transaction.rollback();
                 transaction.locks().releaseSessionLocks();
-                String temporarySchema = searchPath().temporarySchema();
-                if (temporarySchema != null) {
-                    engine.database().dropTemporarySchema(temporarySchema);
-                }
+                objects.closePortals();
+                settings.dropTemporarySchema();
             } finally {
                 onClose.run();
             }

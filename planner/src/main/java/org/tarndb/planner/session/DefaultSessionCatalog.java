@@ -44,6 +44,11 @@ final class DefaultSessionCatalog implements SessionCatalog {
         return session.transaction().latestCatalog();
     }
 
+    /** Forgets the results of {@code currval} and {@code lastval}. */
+    void discardSequenceValues() {
+        currentValues.clear();
+    }
+
     private NameResolver names() {
         Catalog catalog = catalog();
         NameResolver names = resolver;

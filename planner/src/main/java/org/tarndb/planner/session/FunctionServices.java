@@ -1,11 +1,12 @@
 package org.tarndb.planner.session;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.UserDef;
@@ -18,7 +19,7 @@ import org.tarndb.txn.SessionLocks;
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements SessionServices {
     private final DefaultSession session;
-    private final SessionCatalog catalog;
+    private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
     private long lastMicros;
 
@@ -28,7 +29,17 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public SessionCatalog catalog() {
+    public int processId() {
+        return session.processId();
+    }
+
+    @Override
+    public Collection<ClientConnection> connections() {
+        return session.engine().connections();
+    }
+
+    @Override
+    public DefaultSessionCatalog catalog() {
         return catalog;
     }
 

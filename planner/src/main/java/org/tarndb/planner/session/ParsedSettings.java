@@ -128,7 +128,7 @@ record ParsedSettings(
         };
     }
 
-    private static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {
+    static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
         return switch (normalize(value)) {
             case "true" -> true;
@@ -138,7 +138,7 @@ record ParsedSettings(
     }
 
     /** Parses a positive duration such as {@code 500ms}. */
-    private static Duration parseDuration(ConnectionSettings settings, ConnectionProperty property) {
+    static Duration parseDuration(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
         Matcher matcher = DURATION.matcher(normalize(value));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
@@ -187,7 +187,7 @@ record ParsedSettings(
         return value.strip().toLowerCase(Locale.ROOT);
     }
 
-    private static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
+    static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
         return new TarnException(
                         ErrorCode.INVALID_PROPERTY,
                         "invalid value for connection property \"" + property.key() + "\": \"" + value + "\"")

@@ -4,13 +4,17 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +56,9 @@ final class SessionSettings {
     /** The values that SET LOCAL has hidden. */
     private final Map<String, String> afterCommit = new HashMap<>();
 
+    private final Set<String> readOnly = new HashSet<>();
+    private volatile String applicationName = "";
+    private int version;
     private SessionInfo info;
     private long timeoutNanos;
     private long slowStatementNanos = -1;
@@ -90,9 +97,7 @@ final class SessionSettings {
                 SessionIdentity.NONE,
                 () -> identity.sessionUser().name(),
                 identity::setSessionUser);
-        define("is_superuser", "", () -> onOff(identity.isAdministrator()), text -> {
-            throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"is_superuser\" cannot be changed");
-        });
+        defineReadOnly("is_superuser", () -> onOff(identity.isAdministrator()));
     }
 
     void setCurrentUser(String name) {
@@ -119,15 +124,12 @@ final class SessionSettings {
             define(
                     prefix + "transaction_isolation",
                     "read committed",
-                    () -> print(session.isolation()),
-                    text -> session.setIsolation(parse(
-                            "transaction_isolation",
-                            text.replaceAll("(?i)uncommitted", "committed"),
-                            IsolationLevel.values())));
+                    () -> print(prefix.isEmpty() ? session.isolation() : transaction.sessionIsolation()),
+                    text -> session.setIsolation(parseIsolation(text)));
             define(
                     prefix + "transaction_read_only",
                     "default",
-                    () -> onOff(session.readOnly()),
+                    () -> onOff(prefix.isEmpty() ? session.readOnly() : transaction.sessionReadOnly()),
                     text -> session.setAccessMode(
                             text.equals("default") ? null : parseBoolean("transaction_read_only", text)));
         }
@@ -135,12 +137,19 @@ final class SessionSettings {
 
     /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
     private void defineCompatibilityParameters() {
-        defineStored("application_name", "", ".*");
+        define("application_name", "", this::applicationName, text -> applicationName = text);
         defineStored("bytea_output", "hex", "hex");
         defineStored("check_function_bodies", "on", BOOLEAN);
-        defineStored("client_encoding", "UTF8", "utf-?8|unicode|sql_ascii");
+        define(
+                "client_encoding",
+                "UTF8",
+                () -> "UTF8",
+                text -> requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?"));
         defineStored("client_min_messages", "notice", "debug[1-5]?|log|info|notice|warning|error");
-        defineStored("datestyle", "ISO, MDY", "iso(, *(mdy|ymd))?");
+        define("datestyle", "ISO, MDY", () -> storedValues.getOrDefault("datestyle", "ISO, MDY"), text -> {
+            requireSupported("datestyle", text, "iso(, *(mdy|ymd))?");
+            storedValues.put("datestyle", text.matches("(?i).*ymd") ? "ISO, YMD" : "ISO, MDY");
+        });
         defineStored("default_table_access_method", "heap", "heap");
         defineStored("default_tablespace", "", "|pg_default");
         defineStored("default_with_oids", "off", "off|false");
@@ -151,6 +160,7 @@ final class SessionSettings {
         defineStored("jit", "off", BOOLEAN);
         defineStored("maintenance_work_mem", "64MB", "\\d+ *([kmg]b)?");
         defineStored("max_index_keys", "32", "32");
+        defineStored("password_encryption", "scram-sha-256", "scram-sha-256");
         defineStored("row_security", "on", BOOLEAN);
         defineStored("session_replication_role", "origin", "origin");
         defineStored("standard_conforming_strings", "on", "on|true");
@@ -158,11 +168,39 @@ final class SessionSettings {
         defineStored("transaction_timeout", "0", "0");
 
         defineStored("xmloption", "content", "content|document");
-        Map.of("server_encoding", "UTF8", "server_version", "18.0", "server_version_num", "180000")
-                .forEach((name, value) -> define(name, value, () -> value, text -> {
-                    throw new TarnException(
-                            ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
-                }));
+        defineReadOnly(
+                "in_hot_standby", () -> onOff(!session.engine().database().isLeader()));
+        Map.of(
+                        "integer_datetimes",
+                        "on",
+                        "max_identifier_length",
+                        "63",
+                        "server_encoding",
+                        "UTF8",
+                        "server_version",
+                        "18.0",
+                        "server_version_num",
+                        "180000")
+                .forEach(this::defineConstant);
+        session.engine().serverParameters().forEach(this::defineConstant);
+    }
+
+    private void defineConstant(String name, String value) {
+        defineReadOnly(name, () -> value);
+    }
+
+    private void defineReadOnly(String name, Supplier<String> getter) {
+        readOnly.add(name);
+        define(name, "", getter, text -> {
+            throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
+        });
+    }
+
+    /** Defines a time limit that the caller enforces, and returns a view of its value in nanoseconds. */
+    LongSupplier defineDuration(String name) {
+        AtomicLong nanos = new AtomicLong();
+        define(name, "0", () -> printDuration(nanos.get()), text -> nanos.set(parseDuration(name, text)));
+        return nanos::get;
     }
 
     private void define(String name, String defaultValue, Supplier<String> getter, Consumer<String> setter) {
@@ -172,13 +210,46 @@ final class SessionSettings {
     private void defineStored(String name, String defaultValue, String supported) {
         define(name, defaultValue, () -> storedValues.getOrDefault(name, defaultValue), text -> {
             String value = supported.equals(BOOLEAN) ? onOff(parseBoolean(name, text)) : text;
-            if (!value.matches("(?is)" + supported)) {
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "value \"" + text + "\" of parameter \"" + name + "\" is not supported");
-            }
+            requireSupported(name, value, supported);
             storedValues.put(name, value);
         });
+    }
+
+    private static void requireSupported(String name, String value, String supported) {
+        if (!value.matches("(?is)" + supported)) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "value \"" + value + "\" of parameter \"" + name + "\" is not supported");
+        }
+    }
+
+    /** Returns the application name. Thread-safe. */
+    String applicationName() {
+        return applicationName;
+    }
+
+    /** Returns a number that changes with every assignment. */
+    int version() {
+        return version;
+    }
+
+    /** Sets a parameter and the value that RESET restores. */
+    void setDefault(String name, String value) {
+        set(name, value);
+        Parameter parameter = require(name);
+        define(name, value, parameter.getter, parameter.setter);
+    }
+
+    /** Restores all defaults, including those that RESET ALL keeps. */
+    void discardAll() {
+        setInTransaction("all", null, false);
+        List.of(
+                        "session_authorization",
+                        "role",
+                        "default_transaction_isolation",
+                        "default_transaction_read_only",
+                        "transaction_durability")
+                .forEach(name -> set(name, null));
     }
 
     /** Returns the values behind functions such as CURRENT_USER. */
@@ -218,9 +289,13 @@ final class SessionSettings {
     void setInTransaction(String name, @Nullable String value, boolean local) {
         if (name.equals("all") && value == null) {
             names().stream()
-                    .filter(other -> !isTransactionMode(other) && !other.startsWith("server_"))
-                    .filter(other -> !other.matches("role|session_authorization|is_superuser"))
+                    .filter(other -> !isTransactionMode(other) && !readOnly.contains(other))
+                    .filter(other -> !other.matches("role|session_authorization"))
                     .forEach(other -> setInTransaction(other, null, false));
+            return;
+        }
+        if (value != null && session.transaction().isInBlock() && name.matches("transaction_(isolation|read_only)")) {
+            setTransactionMode(name, value);
             return;
         }
         if (local && isTransactionMode(name)) {
@@ -240,6 +315,17 @@ final class SessionSettings {
         }
     }
 
+    /** Changes only the current transaction, like SET TRANSACTION. */
+    private void setTransactionMode(String name, String value) {
+        Boolean accessMode = name.equals("transaction_read_only") ? Boolean.valueOf(parseBoolean(name, value)) : null;
+        session.requireAccessMode(accessMode);
+        session.transaction().setNext(accessMode == null ? parseIsolation(value) : null, accessMode);
+    }
+
+    private static IsolationLevel parseIsolation(String text) {
+        return parse("transaction_isolation", text.replaceAll("(?i)uncommitted", "committed"), IsolationLevel.values());
+    }
+
     private static boolean isTransactionMode(String name) {
         return name.matches("autocommit|(default_)?transaction_(isolation|read_only|durability)");
     }
@@ -256,6 +342,7 @@ final class SessionSettings {
     }
 
     private Parameter require(String name) {
+        version++;
         if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
             defineStored(name, "", ".*");
         }
@@ -283,6 +370,14 @@ final class SessionSettings {
             info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
         }
         return name;
+    }
+
+    /** Drops all temporary objects of the session. */
+    void dropTemporarySchema() {
+        String name = info.searchPath().temporarySchema();
+        if (name != null) {
+            session.engine().database().dropTemporarySchema(name);
+        }
     }
 
     /** Sets the time zone, to the JVM's default for {@code LOCAL}. A plain number is in hours east of UTC. */

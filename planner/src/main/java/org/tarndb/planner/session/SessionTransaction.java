@@ -108,6 +108,40 @@ final class SessionTransaction {
         return inBlock || open != null || locks.transactionLockCount() > 0;
     }
 
+    /** Returns whether the client must end the current transaction. */
+    boolean isInBlock() {
+        return inBlock || (!autoCommit && isOpen());
+    }
+
+    boolean hasFailed() {
+        return blockFailure != null;
+    }
+
+    void requireNotFailed() {
+        if (blockFailure != null) {
+            throw abortedError(blockFailure);
+        }
+    }
+
+    /** Aborts the block, as PostgreSQL does after any error. Its locks are released unless a savepoint can revive it. */
+    void failBlock(TarnException error) {
+        inBlock = true;
+        if (blockFailure == null) {
+            blockFailure = error;
+        }
+        if (savepoints.isEmpty()) {
+            abort();
+        }
+    }
+
+    IsolationLevel sessionIsolation() {
+        return sessionIsolation;
+    }
+
+    boolean sessionReadOnly() {
+        return sessionReadOnly;
+    }
+
     SessionLocks locks() {
         return locks;
     }
@@ -118,9 +152,7 @@ final class SessionTransaction {
             throw new TarnException(
                     ErrorCode.NO_ACTIVE_TRANSACTION, "LOCK TABLE can only be used in transaction blocks");
         }
-        if (blockFailure != null) {
-            throw abortedError(blockFailure);
-        }
+        requireNotFailed();
         LockWait timed = lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
         LockWait wait = nowait ? LockWait.NOWAIT : timed;
         int before = locks.transactionLockCount();
@@ -270,10 +302,7 @@ final class SessionTransaction {
     }
 
     private Transaction beginNew() {
-        TarnException failure = blockFailure;
-        if (failure != null) {
-            throw abortedError(failure);
-        }
+        requireNotFailed();
         Transaction transaction = database.begin(isolation(), readOnly(), rowEvaluator);
         locks.attach(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
@@ -452,6 +481,7 @@ final class SessionTransaction {
         current().rollbackTo(savepoints.get(index).undoPoint());
         locks.releaseTransactionLocksAfter(savepoints.get(index).lockCount());
         savepoints.subList(index + 1, savepoints.size()).clear();
+        blockFailure = null;
     }
 
     void release(SessionSavepoint savepoint) {

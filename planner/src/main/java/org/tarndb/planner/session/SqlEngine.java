@@ -1,8 +1,11 @@
 package org.tarndb.planner.session;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -10,8 +13,11 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Server;
+import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
@@ -42,6 +48,10 @@ public final class SqlEngine implements AutoCloseable {
     private final LongAdder planHits = new LongAdder();
     private final LongAdder planMisses = new LongAdder();
     private final Set<DefaultSession> sessions = ConcurrentHashMap.newKeySet();
+    private final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
+    private final AtomicInteger lastProcessId = new AtomicInteger();
+    private volatile @Nullable Server server;
+    private volatile Map<String, String> serverParameters = Map.of();
     private volatile boolean closed;
 
     /**
@@ -89,6 +99,44 @@ public final class SqlEngine implements AutoCloseable {
         return session;
     }
 
+    /** Starts a server that runs until the engine closes, and returns its startup warnings. */
+    List<String> listen(ServerSettings settings, ExternalAccess access) {
+        Server started = new ServerHost(this, access).start(settings);
+        server = started;
+        serverParameters = Map.of(
+                "listen_addresses",
+                started.address().getHostString(),
+                "port",
+                Integer.toString(started.address().getPort()),
+                "max_connections",
+                Integer.toString(settings.maxConnections()),
+                "ssl",
+                settings.certificate() == null ? "off" : "on");
+        return started.startupWarnings();
+    }
+
+    /** Returns the read-only configuration parameters that describe the server, if there is one. */
+    Map<String, String> serverParameters() {
+        return serverParameters;
+    }
+
+    int nextProcessId() {
+        return lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
+    }
+
+    void addConnection(ClientConnection connection) {
+        connections.put(connection.processId(), connection);
+    }
+
+    Collection<ClientConnection> connections() {
+        return connections.values();
+    }
+
+    /** Closes all network connections with an error. Non-blocking. */
+    void terminateRemoteSessions(TarnException reason) {
+        connections().forEach(connection -> connection.terminate(reason));
+    }
+
     public Database database() {
         return database;
     }
@@ -97,6 +145,10 @@ public final class SqlEngine implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        Server running = server;
+        if (running != null) {
+            running.close();
+        }
         for (DefaultSession session : sessions) {
             session.stop(databaseClosed());
         }
@@ -185,6 +237,7 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     void removeSession(DefaultSession session) {
+        connections.remove(session.processId());
         sessions.remove(session);
     }
 

@@ -8,6 +8,7 @@ import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.BindContext;
@@ -75,6 +76,9 @@ final class StatementPlanner {
             StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution, privileges);
             return new ExplainPlan(
                     node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
+        }
+        if (statement instanceof SessionStatement) {
+            throw StatementErrors.unsupported("EXPLAIN of this statement", statement);
         }
         if (statement instanceof ShowCatalog node) {
             return new ShowCatalogPlan(node, searchPath, database);

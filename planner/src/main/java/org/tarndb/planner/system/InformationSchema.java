@@ -80,6 +80,7 @@ public final class InformationSchema {
         addIndexColumnsView();
         new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
         addDatabaseView(database);
+        tables.put("pg_stat_activity", ActivityView.create());
         tables.replaceAll((name, view) ->
                 name.startsWith("tarn_") && !name.equals("tarn_index_builds") ? view.forAdministrators() : view);
     }

@@ -396,11 +396,11 @@ final class MonitoringViews {
         };
     }
 
-    private static @Nullable Long time(@Nullable Instant instant) {
+    static @Nullable Long time(@Nullable Instant instant) {
         return instant == null ? null : DateTimes.toMicros(instant);
     }
 
-    private static Column timestamp(String name) {
+    static Column timestamp(String name) {
         return new Column(name, TIMESTAMP_TZ);
     }
 }

@@ -55,6 +55,7 @@ public enum ErrorCode {
     DIVISION_BY_ZERO(1105, "22012", false),
     INVALID_CAST(1106, "22018", false),
     INVALID_TEXT_REPRESENTATION(1180, "22P02", false),
+    INVALID_BINARY_REPRESENTATION(1190, "22P03", false),
     CANNOT_COERCE(1181, "42846", false),
     INTERVAL_FIELD_OVERFLOW(1182, "22015", false),
     INVALID_TIME_ZONE_DISPLACEMENT(1183, "22009", false),
@@ -111,6 +112,11 @@ public enum ErrorCode {
     READ_ONLY_TRANSACTION(1310, "25006", false),
     INVALID_SAVEPOINT(1311, "3B001", false),
     NO_ACTIVE_TRANSACTION(1312, "25P01", false),
+    DUPLICATE_PREPARED_STATEMENT(1360, "42P05", false),
+    UNDEFINED_PREPARED_STATEMENT(1361, "26000", false),
+    DUPLICATE_CURSOR(1362, "42P03", false),
+    UNDEFINED_CURSOR(1363, "34000", false),
+    RESULT_TYPE_CHANGED(1364, "0A000", false),
     OBJECT_IN_USE(1313, "55006", true),
     /** A table or index changed after the statement was planned. */
     SCHEMA_CHANGED(1314, "40001", true),
@@ -132,6 +138,12 @@ public enum ErrorCode {
     DATABASE_CLOSED(1406, "08006", true),
     /** The commit may or may not have succeeded. Check its outcome before retrying. */
     OUTCOME_UNKNOWN(1407, "08007", false),
+    PROTOCOL_VIOLATION(1430, "08P01", false),
+    INVALID_PASSWORD(1431, "28P01", false),
+    TOO_MANY_CONNECTIONS(1432, "53300", true),
+    ADMIN_SHUTDOWN(1433, "57P01", true),
+    IDLE_SESSION_TIMEOUT(1434, "57P05", true),
+    IDLE_IN_TRANSACTION_TIMEOUT(1435, "25P03", true),
     DATABASE_READ_ONLY(1408, "25006", false),
 
     // Resources

@@ -25,18 +25,26 @@ public final class TarnException extends RuntimeException {
     /** A location in the statement text. Lines and columns start at 1. */
     public record Position(int line, int column) implements Serializable {}
 
+    /** The table and the column or constraint that a constraint violation concerns. */
+    public record Subject(
+            String schema,
+            String table,
+            @Nullable String column,
+            @Nullable String constraint) implements Serializable {}
+
     private final ErrorCode code;
     private final String primaryMessage;
     private final @Nullable String detail;
     private final @Nullable String hint;
     private final @Nullable Position position;
+    private final @Nullable Subject subject;
 
     public TarnException(ErrorCode code, String message) {
         this(code, message, null);
     }
 
     public TarnException(ErrorCode code, String message, @Nullable Throwable cause) {
-        this(code, message, null, null, null, cause);
+        this(code, message, null, null, null, null, cause);
     }
 
     private TarnException(
@@ -45,12 +53,14 @@ public final class TarnException extends RuntimeException {
             @Nullable String detail,
             @Nullable String hint,
             @Nullable Position position,
+            @Nullable Subject subject,
             @Nullable Throwable cause) {
         this.code = code;
         this.primaryMessage = message;
         this.detail = detail;
         this.hint = hint;
         this.position = position;
+        this.subject = subject;
         if (cause != null) {
             initCause(cause);
         }
@@ -64,26 +74,36 @@ public final class TarnException extends RuntimeException {
 
     /** Returns a copy with a detail: facts that do not fit in the primary message. */
     public TarnException withDetail(@Nullable String newDetail) {
-        return copy(newDetail, hint, position);
+        return copy(newDetail, hint, position, subject);
     }
 
     /** Returns a copy with a hint: advice on how to fix the problem. */
     public TarnException withHint(@Nullable String newHint) {
-        return copy(detail, newHint, position);
+        return copy(detail, newHint, position, subject);
     }
 
     /** Returns a copy with a position in the statement text. Lines and columns start at 1. */
     public TarnException withPosition(int line, int column) {
-        return copy(detail, hint, new Position(line, column));
+        return copy(detail, hint, new Position(line, column), subject);
+    }
+
+    /** Returns a copy that names the violated constraint. */
+    public TarnException withSubject(Subject newSubject) {
+        return copy(detail, hint, position, newSubject);
     }
 
     /** Returns a new error that has this one as its cause and keeps its detail, hint and position. */
     public TarnException wrap(ErrorCode newCode, String message) {
-        return new TarnException(newCode, message, detail, hint, position, this);
+        return new TarnException(newCode, message, detail, hint, position, subject, this);
     }
 
-    private TarnException copy(@Nullable String newDetail, @Nullable String newHint, @Nullable Position newPosition) {
-        TarnException copy = new TarnException(code, primaryMessage, newDetail, newHint, newPosition, getCause());
+    private TarnException copy(
+            @Nullable String newDetail,
+            @Nullable String newHint,
+            @Nullable Position newPosition,
+            @Nullable Subject newSubject) {
+        TarnException copy =
+                new TarnException(code, primaryMessage, newDetail, newHint, newPosition, newSubject, getCause());
         copy.setStackTrace(getStackTrace());
         for (Throwable suppressed : getSuppressed()) {
             copy.addSuppressed(suppressed);
@@ -102,6 +122,10 @@ public final class TarnException extends RuntimeException {
 
     public @Nullable String detail() {
         return detail;
+    }
+
+    public @Nullable Subject subject() {
+        return subject;
     }
 
     public @Nullable String hint() {

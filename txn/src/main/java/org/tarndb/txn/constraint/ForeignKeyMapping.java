@@ -153,9 +153,10 @@ final class ForeignKeyMapping {
 
     private TarnException insertError() {
         return new TarnException(
-                ErrorCode.FOREIGN_KEY_VIOLATION,
-                "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
-                        + key.name() + "\"");
+                        ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "insert or update on table \"" + referencing.name() + "\" violates foreign key constraint \""
+                                + key.name() + "\"")
+                .withSubject(referencing.name().constraintSubject(key.name()));
     }
 
     TarnException missingKeyError(byte[] referencedKey, FoundRow row) {
@@ -171,6 +172,7 @@ final class ForeignKeyMapping {
                         "update or delete on table \"" + referenced.name()
                                 + "\" violates foreign key constraint \""
                                 + key.name() + "\" on table \"" + referencing.name() + "\"")
+                .withSubject(referencing.name().constraintSubject(key.name()))
                 .withDetail("Key " + describe(referencedKey) + " is still referenced from row "
                         + referencing.describeKey(row.key()) + " of table \"" + referencing.name() + "\".");
     }

@@ -31,6 +31,7 @@ public final class DuplicateKeys {
                         ErrorCode.UNIQUE_VIOLATION,
                         "duplicate key value violates unique " + (index.index().constraint() ? "constraint" : "index")
                                 + " \"" + index.index().name() + "\"")
+                .withSubject(table.name().constraintSubject(index.index().name()))
                 .withDetail("Key " + index.describe(key) + " already exists in row " + table.describeKey(holder)
                         + " of table \"" + table.name() + "\".");
     }
@@ -40,6 +41,7 @@ public final class DuplicateKeys {
         return new TarnException(
                         ErrorCode.UNIQUE_VIOLATION,
                         "duplicate key value violates unique constraint \"" + table.primaryKeyName() + "\"")
+                .withSubject(table.name().constraintSubject(table.primaryKeyName()))
                 .withDetail("Key " + table.describeKey(rowKey) + " already exists in table \"" + table.name() + "\".");
     }
 }

@@ -103,6 +103,8 @@ public interface StatementVisitor<R extends @Nullable Object> {
 
     R visitSavepoint(Savepoint node);
 
+    R visitSessionStatement(SessionStatement node);
+
     R visitSetConstraints(SetConstraints node);
 
     R visitSetDatabase(SetDatabase node);

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.copy;
 
-import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
 import java.io.Reader;
 import java.io.Writer;
@@ -8,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -19,26 +18,19 @@ import org.tarndb.storage.error.TarnException;
 
 /** Character streams over the files that the session's external-access policy allows. */
 final class CopyFiles {
-    /** An unpaired surrogate. It marks invalid input, so that the error is raised for the row that contains it. */
-    private static final char MALFORMED = Character.MAX_LOW_SURROGATE;
 
     private CopyFiles() {}
 
-    static Reader open(String name, Charset encoding, StatementContext context) {
+    static Reader open(String name, CopyFormat format, StatementContext context) {
         Path path = context.externalAccess().fileToRead(name);
         requireUsable(path, path, context.files());
         FileHandle file = context.files().open(path, FileSystem.OpenMode.READ);
-        return new InputStreamReader(
-                Channels.newInputStream(new SequentialChannel(file)),
-                encoding.newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPLACE)
-                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
-                        .replaceWith(String.valueOf(MALFORMED)));
+        return format.newReader(Channels.newInputStream(new SequentialChannel(file)));
     }
 
     /** Rejects a field that contains bytes that {@link #open} could not decode. */
     static void requireDecoded(String field, Charset encoding) {
-        if (field.indexOf(MALFORMED) >= 0 && field.codePoints().anyMatch(c -> c == MALFORMED)) {
+        if (field.indexOf(CopyFormat.MALFORMED) >= 0 && field.codePoints().anyMatch(c -> c == CopyFormat.MALFORMED)) {
             throw new TarnException(
                             ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
                             "invalid byte sequence for encoding \"" + encoding + "\"")

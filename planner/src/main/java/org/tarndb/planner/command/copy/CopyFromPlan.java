@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.modify.ColumnValue;
@@ -41,7 +42,7 @@ record CopyFromPlan(
     public Result run(StatementScope scope, StatementContext context) {
         // Locking can restart the statement, which must happen before any input is consumed.
         scope.rows().lockTable(target.table());
-        try (Reader opened = file == null ? null : CopyFiles.open(file, options.encoding, context)) {
+        try (Reader opened = file == null ? null : CopyFiles.open(file, copyFormat(), context)) {
             Reader input = opened == null ? context.takeCopyInput() : opened;
             return new Loader(
                             options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options),
@@ -50,6 +51,11 @@ record CopyFromPlan(
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public CopyFormat copyFormat() {
+        return new CopyFormat(options.columns.size(), options.encoding);
     }
 
     @Override

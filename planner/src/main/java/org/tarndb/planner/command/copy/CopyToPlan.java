@@ -7,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -19,7 +20,7 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
     @Override
     public long export(Rows rows, StatementContext context) {
         try (Writer opened = file == null ? null : CopyFiles.create(file, options.encoding, context)) {
-            return write(rows, new BufferedWriter(opened == null ? context.copyOutput() : opened), context);
+            return write(rows, opened == null ? context.copyOutput() : new BufferedWriter(opened), context);
         } catch (CharacterCodingException e) {
             throw new TarnException(
                     ErrorCode.UNTRANSLATABLE_CHARACTER,
@@ -30,6 +31,12 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
         }
     }
 
+    @Override
+    public CopyFormat copyFormat() {
+        return new CopyFormat(options.columns.size(), options.encoding);
+    }
+
+    /** Writes each row in one call, because the server sends each call as a message. */
     private long write(Rows rows, Writer out, StatementContext context) throws IOException {
         if (options.header != CopyOptions.Header.NONE) {
             out.append(line(options.columns.toArray(String[]::new), new BitSet()));

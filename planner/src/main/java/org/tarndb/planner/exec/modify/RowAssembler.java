@@ -112,8 +112,9 @@ public final class RowAssembler {
 
     private TarnException notNull(int ordinal) {
         return new TarnException(
-                ErrorCode.NOT_NULL_VIOLATION,
-                "null value in column \"" + columns[ordinal].name() + "\" of table \"" + table.name()
-                        + "\" violates not-null constraint");
+                        ErrorCode.NOT_NULL_VIOLATION,
+                        "null value in column \"" + columns[ordinal].name() + "\" of table \"" + table.name()
+                                + "\" violates not-null constraint")
+                .withSubject(table.name().columnSubject(columns[ordinal].name()));
     }
 }

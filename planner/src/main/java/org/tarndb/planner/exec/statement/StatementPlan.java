@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
@@ -29,6 +30,11 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
 
     /** Returns the operator tree, or null if the statement has none. */
     default @Nullable Plan operators() {
+        return null;
+    }
+
+    /** Returns the format of a COPY statement's data, or null for any other statement. */
+    default @Nullable CopyFormat copyFormat() {
         return null;
     }
 

@@ -1,0 +1,108 @@
+package org.tarndb.cli;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jline.utils.Signals;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.DatabaseUrl;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code tarn server} command. It opens a database with the {@code listen} property and waits. */
+@Command(
+        name = "server",
+        description = "Serve a database to PostgreSQL clients.",
+        footer =
+                "%nThe first start sets the password of the user \"tarn\" from TARN_PASSWORD, or generates one in DATABASE/admin.password.")
+final class ServerCommand extends BaseCommand {
+    private static final long POLL_MILLIS = 200;
+
+    @Parameters(paramLabel = "DATABASE", description = "A directory, optionally followed by ;property=value.")
+    String database = "";
+
+    @Option(names = "--host", paramLabel = "ADDRESS", description = "The address to listen on (default: 127.0.0.1).")
+    String host = "127.0.0.1";
+
+    @Option(
+            names = {"-p", "--port"},
+            paramLabel = "N",
+            description = "The port, or 0 for any free one (default: 5433).")
+    int port = 5433;
+
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "The certificate chain in PEM format.")
+    @Nullable
+    String certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key in PEM format.")
+    @Nullable
+    String key;
+
+    @Option(names = "--allow-plaintext", description = "Do not require TLS on a non-loopback address.")
+    @Nullable
+    Boolean allowPlaintext;
+
+    @Option(names = "--max-connections", paramLabel = "N", description = "The connection limit (default: 1000).")
+    @Nullable
+    Integer maxConnections;
+
+    @Option(
+            names = "--allowed-locations",
+            paramLabel = "LIST",
+            description =
+                    "The directories and URI prefixes that administrators may read and write from SQL (default: none).")
+    @Nullable
+    String allowedLocations;
+
+    @Override
+    public Integer call() throws SQLException, InterruptedException {
+        require(port >= 0 && port <= 0xFFFF, "--port must be between 0 and 65535");
+        CountDownLatch stop = new CountDownLatch(1);
+        try (Connection connection = url().connect();
+                Statement statement = connection.createStatement()) {
+            Signals.register("TERM", stop::countDown);
+            Signals.register("INT", stop::countDown);
+            for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+                console().println("Note: %s", warning.getMessage());
+            }
+            String address = show(statement, "listen_addresses");
+            console()
+                    .println(
+                            "Listening on postgresql://tarn@%s:%s/tarn",
+                            address.contains(":") ? "[" + address + "]" : address, show(statement, "port"));
+            while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (!connection.isValid(0)) {
+                    break;
+                }
+            }
+        }
+        // Unless a signal arrived, a client has run SHUTDOWN and still waits for the reply.
+        console().println("%s", stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) ? "Stopped." : "Stopped by SHUTDOWN.");
+        return ExitCode.OK;
+    }
+
+    private DatabaseUrl url() {
+        return DatabaseUrl.of(database)
+                .withDefault("listen", host + ":" + port)
+                .withDefault("keep_open", false)
+                .withDefault("tls_certificate", certificate)
+                .withDefault("tls_key", key)
+                .withDefault("allow_plaintext", allowPlaintext)
+                .withDefault("max_connections", maxConnections)
+                .withDefault("allowed_locations", allowedLocations);
+    }
+
+    private static String show(Statement statement, String setting) throws SQLException {
+        try (ResultSet rows = statement.executeQuery("SHOW " + setting)) {
+            rows.next();
+            return rows.getString(1);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package org.tarndb.cli.shell;
+
+import java.io.Reader;
+import java.io.Writer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.cli.support.DatabaseUrl;
+import org.tarndb.jdbc.CopyStreams;
+import org.tarndb.jdbc.IndexBuildWatcher;
+import org.tarndb.jdbc.TransactionProbe;
+
+/** The shell's access to a database in its own process. */
+record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
+    @Override
+    public Connection connect() throws SQLException {
+        return url.connect();
+    }
+
+    @Override
+    public String describe(Connection connection) throws SQLException {
+        return "Tarn " + connection.getMetaData().getDatabaseProductVersion()
+                + (url.isInMemory() ? ", in memory (nothing is saved)" : "");
+    }
+
+    @Override
+    public boolean isOpen(Connection connection) throws SQLException {
+        return connection.isValid(0);
+    }
+
+    @Override
+    public boolean inTransaction(Connection connection) throws SQLException {
+        return connection.unwrap(TransactionProbe.class).inTransaction();
+    }
+
+    @Override
+    public long copyIn(Statement statement, String sql, Reader data) throws SQLException {
+        statement.unwrap(CopyStreams.class).setCopyInput(data);
+        return statement.executeLargeUpdate(sql);
+    }
+
+    @Override
+    public void copyOut(Statement statement, String sql, Writer data) throws SQLException {
+        statement.unwrap(CopyStreams.class).setCopyOutput(data);
+        statement.execute(sql);
+    }
+
+    @Override
+    public Progress.Source watchBuild(Statement statement) throws SQLException {
+        AtomicReference<Progress.@Nullable Status> latest = new AtomicReference<>();
+        statement
+                .unwrap(IndexBuildWatcher.class)
+                .setIndexBuildListener(build -> latest.set(new Progress.Status(
+                        build.activity(), build.rowsDone(), build.rowsTotal(), build.rowsPerSecond(), "rows")));
+        return latest::get;
+    }
+}

@@ -1,0 +1,57 @@
+package org.tarndb.cli.shell;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.io.Writer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.tarndb.cli.shell.output.Progress;
+
+/** The operations of the shell that standard JDBC lacks, for one embedded or remote database. */
+public interface ShellDriver {
+    /** The service that handles {@code postgresql://} addresses. It is an extension, because it needs pgjdbc. */
+    interface Provider {
+        ShellDriver forAddress(String address);
+    }
+
+    /** An operation on a JDBC statement. */
+    @FunctionalInterface
+    interface Work {
+        void run(Statement statement) throws SQLException, IOException;
+    }
+
+    Connection connect() throws SQLException;
+
+    /** Describes the database in the greeting. */
+    String describe(Connection connection) throws SQLException;
+
+    /** Returns whether a connection is usable, without waiting for its statement. */
+    boolean isOpen(Connection connection) throws SQLException;
+
+    boolean inTransaction(Connection connection) throws SQLException;
+
+    /** Runs a query and reads its rows, if possible without holding all of them in memory. */
+    default void stream(Statement statement, Work query) throws SQLException, IOException {
+        query.run(statement);
+    }
+
+    /** Runs COPY FROM STDIN and returns the number of rows. */
+    long copyIn(Statement statement, String sql, Reader data) throws SQLException, IOException;
+
+    /** Runs COPY TO STDOUT. */
+    void copyOut(Statement statement, String sql, Writer data) throws SQLException, IOException;
+
+    /** Returns the progress of any index build that the statement's next execution waits for. */
+    Progress.Source watchBuild(Statement statement) throws SQLException;
+
+    /** Cancels a running statement from another thread. */
+    default void cancel(Statement statement) throws SQLException {
+        statement.cancel();
+    }
+
+    /** Returns an error with its detail, hint and position in the form that the embedded driver uses. */
+    default SQLException translate(SQLException error, String sql) {
+        return error;
+    }
+}

@@ -1,0 +1,152 @@
+package org.tarndb.server;
+
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** One client connection, from the handshake to the final error. {@link #run} is the body of its thread; the other methods are thread-safe. */
+final class Backend {
+    /** How long a terminated connection may block in a write before its socket is closed. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A client may pause longer while it receives, because it may be showing the rows in a pager. */
+    private static final int WRITE_TIMEOUT_FACTOR = 10;
+
+    private final Listener listener;
+    private final Transport transport;
+    private final long connectedNanos;
+    private final AtomicReference<@Nullable TarnException> termination = new AtomicReference<>();
+    private final Signal ended = new Signal();
+    private volatile @Nullable Thread thread;
+    private volatile @Nullable RemoteSession session;
+    private volatile @Nullable QueryProcessor queries;
+    private volatile byte @Nullable [] cancelKey;
+
+    // Confined to the watchdog thread
+    private long lastProgress = -1;
+    private long lastProgressNanos;
+
+    Backend(Listener listener, Transport transport) {
+        this.listener = listener;
+        this.transport = transport;
+        this.connectedNanos = listener.nanoTime();
+    }
+
+    void run() {
+        thread = Thread.currentThread();
+        try (transport) {
+            try {
+                TarnException error = serve();
+                if (error != null) {
+                    transport.out().error("FATAL", error, 0);
+                    transport.out().flush();
+                }
+                transport.finish();
+            } finally {
+                listener.remove(this);
+            }
+        } catch (IOException | OutOfMemoryError e) {
+            // The error cannot reach the client, which still sees the connection close.
+        } finally {
+            transport.in().release();
+            ended.set();
+        }
+    }
+
+    /** Serves the client, and returns the error that ended the connection, if any. */
+    private @Nullable TarnException serve() {
+        try {
+            Handshake.Login login = new Handshake(listener, transport).run();
+            if (login != null) {
+                serve(login);
+            }
+            return null;
+        } catch (IOException e) {
+            return termination.get();
+        } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            TarnException reason = termination.get();
+            return reason != null ? reason : QueryProcessor.toError(e);
+        }
+    }
+
+    private void serve(Handshake.Login login) throws IOException {
+        try (RemoteSession opened =
+                listener.host().openRemoteSession(login.user(), transport.client(), this::terminate)) {
+            session = opened;
+            listener.admit(this, "on".equals(opened.session().setting("is_superuser")));
+            login.settings().forEach(opened::setDefault);
+            byte[] key = Scram.randomBytes(login.cancelKeyLength());
+            cancelKey = key;
+            transport.out().begin('K').int32(opened.processId()).bytes(key).end();
+            QueryProcessor processor =
+                    new QueryProcessor(opened, transport, new Notices(opened.session(), transport, listener::nanoTime));
+            queries = processor;
+            processor.run();
+        }
+    }
+
+    void cancel(int processId, byte[] key) {
+        RemoteSession current = session;
+        if (current != null && current.processId() == processId && MessageDigest.isEqual(cancelKey, key)) {
+            current.cancel();
+        }
+    }
+
+    /** Makes the connection's thread stop its work, report the reason and close. Non-blocking. */
+    void terminate(TarnException reason) {
+        if (termination.compareAndSet(null, reason)) {
+            transport.shutdownInput();
+            RemoteSession current = session;
+            if (current != null) {
+                current.session().stop();
+            }
+        }
+    }
+
+    /** Enforces the time limits, and notices a client that has disconnected while its statement runs. */
+    void check(long nowNanos) {
+        QueryProcessor processor = queries;
+        long timeoutNanos = listener.options().timeoutNanos();
+        if (processor == null && nowNanos - connectedNanos > timeoutNanos) {
+            terminate(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceling authentication due to timeout"));
+        }
+        boolean writing = transport.isWriting();
+        boolean reading = transport.isReading();
+        boolean partial = reading && transport.in().isPartial();
+        // Read after the state, so that an unchanged value proves that the state has lasted since the last check.
+        long progress = transport.progress();
+        long stalledNanos = nowNanos - lastProgressNanos;
+        if (progress != lastProgress) {
+            lastProgress = progress;
+            lastProgressNanos = nowNanos;
+        } else if (termination.get() != null) {
+            if ((writing || reading) && stalledNanos > GRACE_NANOS) {
+                transport.close();
+            }
+        } else if (writing
+                ? stalledNanos / WRITE_TIMEOUT_FACTOR > timeoutNanos
+                : partial && stalledNanos > timeoutNanos) {
+            terminate(new TarnException(
+                    ErrorCode.PROTOCOL_VIOLATION, "terminating connection because the client has stalled"));
+        } else if (processor != null && reading) {
+            processor.checkIdle(stalledNanos, this::terminate);
+        } else if (processor != null && !writing) {
+            transport.readAhead(
+                    task -> listener.startThread("read-ahead", task),
+                    () -> terminate(new TarnException(ErrorCode.CONNECTION_CLOSED, "connection to client lost")));
+        }
+    }
+
+    /** Waits for the connection to end, unless the caller is its own thread, which is then executing SHUTDOWN. */
+    void awaitEnd(Waits waits, long deadlineNanos) {
+        if (!Thread.currentThread().equals(thread) && !waits.awaitUninterruptibly(ended, deadlineNanos)) {
+            transport.close();
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package org.tarndb.server;
+
+import static org.tarndb.server.protocol.MessageReader.violation;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.TableInfo;
+import org.tarndb.server.protocol.MessageReader;
+import org.tarndb.server.protocol.MessageWriter;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The start of a connection: encryption, the startup message and authentication. */
+final class Handshake {
+    private static final int CANCEL_REQUEST = 80_877_102;
+    private static final int SSL_REQUEST = 80_877_103;
+    private static final int GSS_REQUEST = 80_877_104;
+    private static final int VERSION_3_2 = (3 << 16) | 2;
+    /** One setting in the {@code options} parameter, where a backslash escapes a space. */
+    private static final Pattern OPTION =
+            Pattern.compile("\\G(?:-c\\s*+|--)([^=\\s]++)=((?:[^\\s\\\\]++|\\\\.)*+)\\s*+");
+
+    /** An authenticated client and the configuration parameters that it requested. */
+    record Login(String user, Map<String, String> settings, int cancelKeyLength) {}
+
+    private final Listener listener;
+    private final Transport transport;
+    private final MessageReader in;
+    private final MessageWriter out;
+
+    Handshake(Listener listener, Transport transport) {
+        this.listener = listener;
+        this.transport = transport;
+        this.in = transport.in();
+        this.out = transport.out();
+    }
+
+    /** Returns the login, or null if the client only sent a cancel request. */
+    @Nullable
+    Login run() throws IOException {
+        Set<Integer> requests = new HashSet<>();
+        int code = in.nextStartup();
+        while ((code == SSL_REQUEST || code == GSS_REQUEST) && requests.add(code)) {
+            negotiateEncryption(code == SSL_REQUEST ? listener.tls() : null);
+            code = in.nextStartup();
+        }
+        if (code == CANCEL_REQUEST) {
+            listener.cancel(in.int32(), in.bytes(in.remaining()));
+            return null;
+        }
+        if (code >>> 16 != 3) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "unsupported frontend protocol " + (code >>> 16) + "." + (code & 0xFFFF)
+                            + ": server supports 3.0 to 3.2");
+        }
+        return logIn(readParameters(code), code >= VERSION_3_2 ? 32 : 4);
+    }
+
+    private void negotiateEncryption(@Nullable Tls tls) throws IOException {
+        in.requireEnd();
+        // An attacker could have injected these bytes (CVE-2021-23214).
+        if (in.hasBufferedInput()) {
+            throw violation("received unencrypted data after an encryption request");
+        }
+        out.sendByte(tls == null ? 'N' : 'S');
+        if (tls != null) {
+            transport.startTls(tls);
+        }
+    }
+
+    private Map<String, String> readParameters(int version) throws IOException {
+        Map<String, String> parameters = new LinkedHashMap<>();
+        List<String> extensions = new ArrayList<>();
+        for (String name = in.string(); !name.isEmpty(); name = in.string()) {
+            String value = in.string();
+            if (name.startsWith("_pq_.")) {
+                extensions.add(name);
+            } else {
+                parameters.put(name.toLowerCase(Locale.ROOT), value);
+            }
+        }
+        in.requireEnd();
+        if (version > VERSION_3_2 || !extensions.isEmpty()) {
+            out.begin('v').int32(Math.min(version, VERSION_3_2)).int32(extensions.size());
+            extensions.forEach(out::string);
+            out.end();
+        }
+        return parameters;
+    }
+
+    private Login logIn(Map<String, String> parameters, int cancelKeyLength) throws IOException {
+        String user = take(parameters, "user");
+        if (user.isEmpty()) {
+            throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "no user name specified in startup packet");
+        }
+        Tls tls = transport.isEncrypted() ? listener.tls() : null;
+        if (tls == null && listener.options().requireTls()) {
+            throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "this server requires TLS")
+                    .withHint("Connect with sslmode=verify-full.");
+        }
+        new Scram(in, out, tls == null ? null : tls.certificateHash())
+                .authenticate(user, listener.passwordVerifier(user));
+        String database = take(parameters, "database");
+        if (!database.isEmpty() && !database.equals(TableInfo.CATALOG)) {
+            throw new TarnException(ErrorCode.UNDEFINED_DATABASE, "database \"" + database + "\" does not exist")
+                    .withHint("The database is named \"" + TableInfo.CATALOG + "\".");
+        }
+        if (!take(parameters, "replication").matches("(?i)|false|off|no|0")) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "replication connections are not supported");
+        }
+        Map<String, String> settings = parseOptions(take(parameters, "options").strip());
+        settings.putAll(parameters);
+        return new Login(user, settings, cancelKeyLength);
+    }
+
+    private static String take(Map<String, String> parameters, String name) {
+        return Objects.requireNonNullElse(parameters.remove(name), "");
+    }
+
+    private static Map<String, String> parseOptions(String text) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        Matcher option = OPTION.matcher(text);
+        for (int end = 0; end < text.length(); end = option.end()) {
+            if (!option.find()) {
+                throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid startup option: " + text.substring(end))
+                        .withHint("Use -c name=value.");
+            }
+            settings.put(
+                    option.group(1).toLowerCase(Locale.ROOT).replace('-', '_'),
+                    option.group(2).replaceAll("\\\\(.)", "$1"));
+        }
+        return settings;
+    }
+}

@@ -1,0 +1,372 @@
+package org.tarndb.server;
+
+import static org.tarndb.server.protocol.MessageReader.violation;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.time.ZoneId;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.CopyFormat;
+import org.tarndb.planner.api.NamedStatement;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Portal;
+import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.RemoteSession.State;
+import org.tarndb.planner.api.RemoteSession.StatementText;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
+import org.tarndb.server.protocol.MessageReader;
+import org.tarndb.server.protocol.MessageWriter;
+import org.tarndb.server.protocol.ValueReader;
+import org.tarndb.snapshots.parquet.ValueWriter;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
+
+/** The message loop of an authenticated connection, with the simple and the extended query protocol. */
+final class QueryProcessor {
+    /** The type {@code oid}, which Tarn treats as bigint although it has four bytes. */
+    private static final int OID_OID = 26;
+
+    private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
+
+    private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
+    private static final IntPredicate ALL_TEXT = column -> false;
+
+    private final RemoteSession remote;
+    private final Session session;
+    private final MessageReader in;
+    private final MessageWriter out;
+    private final Notices notices;
+    private boolean skipUntilSync;
+
+    /** The text that error positions refer to, and the start of the current statement in it. */
+    private String query = "";
+
+    private int statementOffset;
+    private volatile long idleTimeoutNanos;
+    private volatile boolean idleInTransaction;
+
+    QueryProcessor(RemoteSession remote, Transport transport, Notices notices) {
+        this.remote = remote;
+        this.session = remote.session();
+        this.in = transport.in();
+        this.out = transport.out();
+        this.notices = notices;
+    }
+
+    /** Processes messages until the client sends Terminate. Any exception from this method ends the connection. */
+    void run() throws IOException {
+        ready();
+        for (char type; (type = in.next(MESSAGE_TYPES)) != 'X'; ) {
+            if (idleTimeoutNanos != 0) {
+                idleTimeoutNanos = 0;
+            }
+            if (skipUntilSync && type != 'S') {
+                continue;
+            }
+            boolean endsQuery = type == 'S' || type == 'Q' || type == 'F';
+            try {
+                process(type);
+            } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
+                fail(toError(e));
+                skipUntilSync = true;
+                if (!endsQuery) {
+                    out.flush();
+                }
+            }
+            if (endsQuery) {
+                ready();
+            }
+        }
+    }
+
+    private void process(char type) throws IOException {
+        query = "";
+        statementOffset = 0;
+        switch (type) {
+            case 'Q' -> simpleQuery();
+            case 'P' -> parse();
+            case 'B' -> bind();
+            case 'D' -> describe();
+            case 'E' -> execute();
+            case 'C' -> close();
+            case 'H' -> out.flush();
+            case 'S' -> {
+                in.requireEnd();
+                remote.sync();
+            }
+            case 'F' ->
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "fast-path function calls are not supported");
+            default -> {
+                // The client is still sending the data of a COPY that has failed.
+            }
+        }
+    }
+
+    static TarnException toError(Throwable failure) {
+        if (failure instanceof TarnException error) {
+            return error;
+        }
+        if (failure instanceof OutOfMemoryError) {
+            return new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory");
+        }
+        if (failure instanceof StackOverflowError) {
+            return new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
+        }
+        Listener.LOG.log(Level.ERROR, "unexpected failure in a connection", failure);
+        return TarnException.internal(failure.toString());
+    }
+
+    private void fail(TarnException error) throws IOException {
+        boolean fatal = in.isBroken() || !session.isOpen();
+        // The reason for a termination must not hide that a commit may have succeeded.
+        if (fatal && error.code() != ErrorCode.OUTCOME_UNKNOWN) {
+            throw error;
+        }
+        remote.abort(error);
+        out.error("ERROR", error, position(error.position()));
+    }
+
+    /** Converts a position in the current statement to a 1-based character number in the query, or 0. */
+    private int position(TarnException.@Nullable Position position) {
+        if (position == null || query.isEmpty()) {
+            return 0;
+        }
+        int lineStart = statementOffset;
+        for (int line = 1; line < position.line(); line++) {
+            lineStart = query.indexOf('\n', lineStart) + 1;
+        }
+        return query.codePointCount(0, lineStart) + position.column();
+    }
+
+    private void ready() throws IOException {
+        skipUntilSync = false;
+        query = "";
+        notices.endQuery(remote.settingsVersion());
+        State state = remote.state();
+        out.begin('Z')
+                .int8(
+                        switch (state) {
+                            case IDLE -> 'I';
+                            case IN_TRANSACTION -> 'T';
+                            case FAILED -> 'E';
+                        })
+                .end();
+        out.flush();
+        if (remote.idleTimeoutNanos() != 0) {
+            idleInTransaction = state != State.IDLE;
+            idleTimeoutNanos = remote.idleTimeoutNanos();
+        }
+    }
+
+    /** Terminates the connection if it has waited too long for a query. Thread-safe. */
+    void checkIdle(long idleNanos, Consumer<TarnException> terminate) {
+        long limitNanos = idleTimeoutNanos;
+        if (limitNanos != 0 && idleNanos > limitNanos) {
+            terminate.accept(
+                    idleInTransaction
+                            ? new TarnException(
+                                    ErrorCode.IDLE_IN_TRANSACTION_TIMEOUT,
+                                    "terminating connection due to idle-in-transaction timeout")
+                            : new TarnException(
+                                    ErrorCode.IDLE_SESSION_TIMEOUT,
+                                    "terminating connection due to idle-session timeout"));
+        }
+    }
+
+    private void simpleQuery() throws IOException {
+        query = in.string();
+        in.requireEnd();
+        String tag = "";
+        for (Iterator<StatementText> statements = remote.split(query).iterator(); statements.hasNext(); ) {
+            StatementText text = statements.next();
+            statementOffset = text.offset();
+            tag = runSimple(text.sql(), !statements.hasNext());
+            if (statements.hasNext()) {
+                out.commandComplete(tag);
+            }
+        }
+        // Commit first, so that the client receives either the last tag or an error, but not both.
+        remote.sync();
+        out.commandComplete(tag);
+    }
+
+    private String runSimple(String sql, boolean last) throws IOException {
+        NamedStatement statement = remote.parse("", sql, new int[0]);
+        remote.closeStatement("");
+        if (!statement.parameterTypes().isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_PARAMETER,
+                    "there is no parameter $" + statement.parameterTypes().size());
+        }
+        Portal portal = remote.bind("", statement, new Parameters(0), ALL_TEXT);
+        start(portal, last);
+        if (!statement.columns().isEmpty()) {
+            describeRows(statement, ALL_TEXT);
+        }
+        return portal.tag(sendRows(portal, Long.MAX_VALUE));
+    }
+
+    private void parse() throws IOException {
+        String name = in.string();
+        query = in.string();
+        int[] oids = new int[in.uint16()];
+        for (int i = 0; i < oids.length; i++) {
+            int oid = in.int32();
+            oids[i] = oid == UNKNOWN_OID ? 0 : oid;
+        }
+        in.requireEnd();
+        remote.parse(name, query, oids);
+        out.begin('1').end();
+    }
+
+    private void bind() throws IOException {
+        String portalName = in.string();
+        NamedStatement statement = remote.statement(in.string());
+        List<SqlType> types = statement.parameterTypes();
+        IntPredicate binary = readFormats(types.size());
+        int count = in.uint16();
+        if (count != types.size()) {
+            throw violation(
+                    "bind message supplies " + count + " parameters, but prepared statement requires " + types.size());
+        }
+        Parameters values = new Parameters(count);
+        for (int i = 0; i < count; i++) {
+            SqlType type = ValueReader.transferType(types.get(i));
+            if (binary.test(i) && statement.parameterOid(i) == OID_OID) {
+                values.set(i, type, ValueReader.readOid(in));
+                continue;
+            }
+            values.set(i, type, ValueReader.read(in, type, binary.test(i), session.zone()));
+        }
+        IntPredicate binaryColumns = readFormats(statement.columns().size());
+        in.requireEnd();
+        remote.bind(portalName, statement, values, binaryColumns);
+        out.begin('2').end();
+    }
+
+    /** Reads format codes, and returns whether each value is binary. A single code applies to all values. */
+    private IntPredicate readFormats(int valueCount) {
+        int count = in.uint16();
+        if (count == 0) {
+            return ALL_TEXT;
+        }
+        if (count != 1 && count != valueCount && valueCount > 0) {
+            throw violation("bind message has " + count + " formats for " + valueCount + " values");
+        }
+        boolean[] binary = new boolean[count];
+        for (int i = 0; i < count; i++) {
+            int code = in.uint16();
+            if (code > 1) {
+                throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "unsupported format code: " + code);
+            }
+            binary[i] = code == 1;
+        }
+        return index -> binary[count == 1 ? 0 : index];
+    }
+
+    /** Reads the subtype of Describe or Close, and returns whether it denotes a portal rather than a statement. */
+    private boolean readIsPortal() {
+        int kind = in.int8();
+        if (kind != 'P' && kind != 'S') {
+            throw in.malformed("invalid message subtype " + kind);
+        }
+        return kind == 'P';
+    }
+
+    private void describe() throws IOException {
+        boolean isPortal = readIsPortal();
+        String name = in.string();
+        in.requireEnd();
+        if (isPortal) {
+            Portal portal = remote.portal(name);
+            describeRows(portal.statement(), portal::isBinary);
+            return;
+        }
+        NamedStatement statement = remote.statement(name);
+        out.begin('t').int16(statement.parameterTypes().size());
+        for (int i = 0; i < statement.parameterTypes().size(); i++) {
+            out.int32(statement.parameterOid(i));
+        }
+        out.end();
+        describeRows(statement, ALL_TEXT);
+    }
+
+    private void describeRows(NamedStatement statement, IntPredicate binary) throws IOException {
+        List<ResultColumn> columns = statement.columns();
+        if (columns.isEmpty()) {
+            out.begin('n').end();
+            return;
+        }
+        out.begin('T').int16(columns.size());
+        for (int i = 0; i < columns.size(); i++) {
+            ResultColumn column = columns.get(i);
+            NamedStatement.Origin origin = statement.origin(column);
+            SqlType type = column.type().kind() == TypeKind.UNKNOWN ? SqlType.TEXT : column.type();
+            out.string(column.label()).int32(origin.tableOid()).int16(origin.columnNumber());
+            out.int32(TypeOids.of(type)).int16(TypeOids.length(type)).int32(TypeOids.modifier(type));
+            out.int16(binary.test(i) ? 1 : 0);
+        }
+        out.end();
+    }
+
+    private void execute() throws IOException {
+        String name = in.string();
+        int maxRows = in.int32();
+        in.requireEnd();
+        Portal portal = remote.portal(name);
+        query = portal.statement().sql();
+        start(portal, in.isSyncNext());
+        long limit = maxRows > 0 ? maxRows : Long.MAX_VALUE;
+        long count = sendRows(portal, limit);
+        if (count == limit) {
+            out.begin('s').end();
+        } else {
+            out.commandComplete(portal.tag(count));
+        }
+    }
+
+    private void start(Portal portal, boolean last) throws IOException {
+        CopyFormat format = portal.statement().copyFormat();
+        if (format == null) {
+            remote.execute(portal, last);
+            return;
+        }
+        // The client can still fail a COPY after its last row, so the statement must not commit by itself.
+        new CopyTransfer(in, out, format).run(session, () -> remote.execute(portal, false));
+    }
+
+    private long sendRows(Portal portal, long limit) throws IOException {
+        ZoneId zone = session.zone();
+        long count = 0;
+        for (Rows row; count < limit && (row = portal.nextRow()) != null; count++) {
+            List<ResultColumn> columns = row.columns();
+            out.begin('D').int16(columns.size());
+            for (int i = 0; i < columns.size(); i++) {
+                ValueWriter.write(out, columns.get(i).type(), row.get(i), portal.isBinary(i), zone);
+            }
+            out.end();
+        }
+        return count;
+    }
+
+    private void close() throws IOException {
+        boolean isPortal = readIsPortal();
+        String name = in.string();
+        in.requireEnd();
+        if (isPortal) {
+            remote.closePortal(name);
+        } else {
+            remote.closeStatement(name);
+        }
+        out.begin('3').end();
+    }
+}

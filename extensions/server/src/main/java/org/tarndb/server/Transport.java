@@ -1,0 +1,181 @@
+package org.tarndb.server;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSocket;
+import org.tarndb.server.protocol.MessageMemory;
+import org.tarndb.server.protocol.MessageReader;
+import org.tarndb.server.protocol.MessageWriter;
+
+/**
+ * A client's socket, with its message reader and writer.
+ *
+ * <p>Reads and writes block without a timeout, so each is a single system call. The watchdog thread detects stalls from {@link #progress} instead.
+ */
+final class Transport implements AutoCloseable {
+    private static final int READ_AHEAD_BYTES = 32 << 10;
+
+    private final Socket socket;
+    private final MessageReader in;
+    private final MessageWriter out;
+    private final AtomicLong progress = new AtomicLong();
+    private Socket layered;
+    private InputStream input;
+    private OutputStream output;
+    private volatile boolean reading;
+    private volatile boolean writing;
+
+    @GuardedBy("this")
+    private boolean readingAhead;
+
+    @GuardedBy("this")
+    private ByteBuffer ahead = ByteBuffer.allocate(0);
+
+    Transport(Socket socket, MessageMemory memory) throws IOException {
+        socket.setTcpNoDelay(true);
+        socket.setKeepAlive(true);
+        this.socket = socket;
+        this.layered = socket;
+        this.input = socket.getInputStream();
+        this.output = socket.getOutputStream();
+        this.in = new MessageReader(this::read, memory);
+        this.out = new MessageWriter(this::write);
+    }
+
+    MessageReader in() {
+        return in;
+    }
+
+    MessageWriter out() {
+        return out;
+    }
+
+    InetSocketAddress client() {
+        return new InetSocketAddress(socket.getInetAddress(), socket.getPort());
+    }
+
+    void startTls(Tls tls) throws IOException {
+        layered = tls.accept(socket);
+        input = layered.getInputStream();
+        output = layered.getOutputStream();
+    }
+
+    boolean isEncrypted() {
+        return layered instanceof SSLSocket;
+    }
+
+    /** Returns a number that changes whenever a read or write starts. */
+    long progress() {
+        return progress.get();
+    }
+
+    boolean isReading() {
+        return reading;
+    }
+
+    boolean isWriting() {
+        return writing;
+    }
+
+    private int read(byte[] bytes, int offset, int length) throws IOException {
+        progress.incrementAndGet();
+        reading = true;
+        try {
+            int count = takeReadAhead(bytes, offset, length);
+            return count > 0 ? count : input.read(bytes, offset, length);
+        } finally {
+            reading = false;
+        }
+    }
+
+    private synchronized int takeReadAhead(byte[] bytes, int offset, int length) throws IOException {
+        try {
+            while (readingAhead && !ahead.hasRemaining()) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+        int count = Math.min(length, ahead.remaining());
+        ahead.get(bytes, offset, count);
+        return count;
+    }
+
+    /** Reads once on another thread while the connection's thread is busy, because only a read reveals a disconnect. */
+    synchronized void readAhead(Executor executor, Runnable onDisconnect) {
+        if (!reading && !readingAhead && ahead.remaining() < READ_AHEAD_BYTES) {
+            executor.execute(() -> readAhead(onDisconnect));
+            readingAhead = true;
+        }
+    }
+
+    private void readAhead(Runnable onDisconnect) {
+        try {
+            byte[] bytes = new byte[READ_AHEAD_BYTES];
+            int count = input.read(bytes);
+            if (count < 0) {
+                throw new EOFException();
+            }
+            synchronized (this) {
+                ahead = ByteBuffer.allocate(ahead.remaining() + count)
+                        .put(ahead)
+                        .put(bytes, 0, count)
+                        .flip();
+            }
+        } catch (IOException | OutOfMemoryError e) {
+            onDisconnect.run();
+        } finally {
+            synchronized (this) {
+                readingAhead = false;
+                notifyAll();
+            }
+        }
+    }
+
+    private void write(byte[] bytes, int offset, int length) throws IOException {
+        progress.incrementAndGet();
+        writing = true;
+        try {
+            output.write(bytes, offset, length);
+        } finally {
+            writing = false;
+        }
+    }
+
+    /** Ends the TLS session in an orderly way, if there is one. */
+    void finish() throws IOException {
+        if (isEncrypted()) {
+            writing = true;
+            layered.shutdownOutput();
+        }
+    }
+
+    /** Makes current and future reads see the end of the input. Writing remains possible. */
+    void shutdownInput() {
+        try {
+            socket.shutdownInput();
+        } catch (IOException e) {
+            close();
+        }
+    }
+
+    /** Closes the socket, which ends a blocked read or write. Thread-safe and non-blocking. */
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // The descriptor is released regardless.
+        }
+    }
+}

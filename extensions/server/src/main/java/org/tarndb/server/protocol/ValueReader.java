@@ -1,0 +1,167 @@
+package org.tarndb.server.protocol;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/** The decoder of parameter values. The binary formats are those of PostgreSQL's {@code recv} functions. */
+public final class ValueReader {
+    private static final int GROUP_BASE = 10_000;
+    private static final int MAX_SCALE = 0x3FFF;
+    /** The lowest of the sign codes for NaN and the infinities. */
+    private static final int NUMERIC_SPECIAL = 0xC000;
+
+    private ValueReader() {}
+
+    /** Returns the type in which to read a parameter. Enum labels stay text, because only the plan knows the current ones. */
+    public static SqlType transferType(SqlType type) {
+        if (type.baseType().kind() != TypeKind.ENUM) {
+            return type;
+        }
+        return type.kind() == TypeKind.ARRAY ? SqlType.array(SqlType.TEXT) : SqlType.TEXT;
+    }
+
+    /** Reads the length and the bytes of a value. Returns null for SQL NULL. */
+    public static @Nullable Object read(MessageReader in, SqlType type, boolean binary, ZoneId zone) {
+        int length = in.int32();
+        if (length == -1) {
+            return null;
+        }
+        if (!binary) {
+            return type.parse(in.text(length), zone);
+        }
+        try {
+            return readBinary(in.slice(length), type, zone);
+        } catch (BufferUnderflowException e) {
+            throw invalid(type);
+        }
+    }
+
+    /** Reads a binary {@code oid} as a bigint. */
+    public static @Nullable Long readOid(MessageReader in) {
+        return read(in, SqlType.INTEGER, true, ZoneOffset.UTC) instanceof Long signed
+                ? Integer.toUnsignedLong(signed.intValue())
+                : null;
+    }
+
+    private static Object readBinary(ByteBuffer data, SqlType type, ZoneId zone) {
+        Object value = switch (type.kind()) {
+            case BOOLEAN -> data.get() != 0;
+            case SMALLINT -> (long) data.getShort();
+            case INTEGER -> (long) data.getInt();
+            case BIGINT -> data.getLong();
+            case REAL -> (double) data.getFloat();
+            case DOUBLE_PRECISION -> data.getDouble();
+            case DECIMAL -> type.parse(readNumeric(data), zone);
+            case BYTEA -> readBytes(data);
+            case DATE -> toDate(data.getInt());
+            case TIME -> toTime(data.getLong());
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> toTimestamp(data.getLong());
+            case INTERVAL -> {
+                long micros = data.getLong();
+                int days = data.getInt();
+                yield new Interval(data.getInt(), days, micros);
+            }
+            case UUID -> new UUID(data.getLong(), data.getLong());
+            case JSONB -> {
+                require(data.get() == ValueWriter.JSONB_VERSION, type);
+                yield type.parse(readText(data), zone);
+            }
+            case ARRAY -> readArray(data, type, zone);
+            default -> type.parse(readText(data), zone);
+        };
+        require(!data.hasRemaining(), type);
+        return value;
+    }
+
+    private static byte[] readBytes(ByteBuffer data) {
+        byte[] bytes = new byte[data.remaining()];
+        data.get(bytes);
+        return bytes;
+    }
+
+    private static String readText(ByteBuffer data) {
+        byte[] bytes = readBytes(data);
+        return MessageReader.decode(bytes, 0, bytes.length);
+    }
+
+    private static long toDate(long days) {
+        return DateTimes.isFiniteDate(days) ? DateTimes.checkDay(days + ValueWriter.EPOCH_DAY) : days;
+    }
+
+    private static long toTime(long micros) {
+        if (micros < 0 || micros > DateTimes.MICROS_PER_DAY) {
+            throw new TarnException(ErrorCode.DATETIME_OVERFLOW, "time out of range");
+        }
+        return micros;
+    }
+
+    /** An overflow of the sum produces a value far below the valid range. */
+    private static long toTimestamp(long micros) {
+        return DateTimes.isFinite(micros) ? DateTimes.checkMicros(micros + ValueWriter.EPOCH_MICROS) : micros;
+    }
+
+    /** Returns the text form, without the digits that the declared scale hides. */
+    private static String readNumeric(ByteBuffer data) {
+        int count = data.getChar();
+        int weight = data.getShort();
+        int sign = data.getChar();
+        int scale = data.getChar();
+        if (sign >= NUMERIC_SPECIAL) {
+            return sign == NUMERIC_SPECIAL ? "NaN" : "Infinity";
+        }
+        require((sign == 0 || sign == ValueWriter.NUMERIC_NEGATIVE) && scale <= MAX_SCALE, SqlType.NUMERIC);
+        StringBuilder digits = new StringBuilder(sign == 0 ? "0" : "-0");
+        int point = digits.length() + Math.max(0, weight + 1) * ValueWriter.GROUP_DIGITS;
+        digits.append("0000".repeat(Math.max(0, -weight - 1)));
+        for (int i = 0; i < count; i++) {
+            int group = data.getChar();
+            require(group < GROUP_BASE, SqlType.NUMERIC);
+            digits.append(Integer.toString(GROUP_BASE + group).substring(1));
+        }
+        digits.append("0".repeat(Math.max(0, point + scale - digits.length()))).setLength(point + scale);
+        return digits.insert(point, scale == 0 ? "" : ".").toString();
+    }
+
+    private static List<@Nullable Object> readArray(ByteBuffer data, SqlType type, ZoneId zone) {
+        int dimensions = data.getInt();
+        data.getLong(); // The flags and the element type
+        int count = dimensions == 0 ? 0 : data.getInt();
+        require(dimensions >= 0 && count >= 0, type);
+        if (dimensions > 1 || (dimensions == 1 && data.getInt() != 1 && count > 0)) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "multidimensional arrays and explicit array bounds are not supported");
+        }
+        List<@Nullable Object> values = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int length = data.getInt();
+            require(length >= -1 && length <= data.remaining(), type);
+            values.add(length < 0 ? null : readBinary(data.slice(data.position(), length), type.element(), zone));
+            data.position(data.position() + Math.max(0, length));
+        }
+        return values;
+    }
+
+    private static void require(boolean valid, SqlType type) {
+        if (!valid) {
+            throw invalid(type);
+        }
+    }
+
+    private static TarnException invalid(SqlType type) {
+        return new TarnException(
+                ErrorCode.INVALID_BINARY_REPRESENTATION, "incorrect binary data format for type " + type);
+    }
+}

@@ -1,0 +1,116 @@
+package org.tarndb.server.protocol;
+
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
+
+/** The encoder of result values. The binary formats are those of PostgreSQL's {@code send} functions. */
+public final class ValueWriter {
+    /** PostgreSQL's epoch, 2000-01-01. */
+    static final long EPOCH_DAY = 10_957;
+
+    static final long EPOCH_MICROS = EPOCH_DAY * DateTimes.MICROS_PER_DAY;
+    /** The decimal digits in each 16-bit group of a NUMERIC. */
+    static final int GROUP_DIGITS = 4;
+
+    static final int NUMERIC_NEGATIVE = 0x4000;
+    static final int JSONB_VERSION = 1;
+
+    private ValueWriter() {}
+
+    /** Writes the length and the bytes of a value. */
+    public static void write(MessageWriter out, SqlType type, @Nullable Object value, boolean binary, ZoneId zone) {
+        if (value == null) {
+            out.int32(-1);
+            return;
+        }
+        int start = out.beginValue();
+        if (binary) {
+            writeBinary(out, type, value, zone);
+        } else {
+            out.text(type.format(value, zone));
+        }
+        out.endValue(start);
+    }
+
+    private static void writeBinary(MessageWriter out, SqlType type, Object value, ZoneId zone) {
+        long number = value instanceof Long boxed ? boxed : 0;
+        switch (type.kind()) {
+            case BOOLEAN -> out.int8((Boolean) value ? 1 : 0);
+            case SMALLINT -> out.int16((int) number);
+            case INTEGER -> out.int32((int) number);
+            case BIGINT, TIME -> out.int64(number);
+            case REAL -> out.int32(Float.floatToIntBits(((Double) value).floatValue()));
+            case DOUBLE_PRECISION -> out.int64(Double.doubleToLongBits((Double) value));
+            case DECIMAL -> writeNumeric(out, (BigDecimal) value);
+            case BYTEA -> out.bytes((byte[]) value);
+            case DATE -> out.int32((int) (DateTimes.isFiniteDate(number) ? number - EPOCH_DAY : number));
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
+                out.int64(DateTimes.isFinite(number) ? number - EPOCH_MICROS : number);
+            case INTERVAL -> {
+                Interval interval = (Interval) value;
+                out.int64(interval.micros()).int32(interval.days()).int32(interval.months());
+            }
+            case UUID -> {
+                UUID uuid = (UUID) value;
+                out.int64(uuid.getMostSignificantBits()).int64(uuid.getLeastSignificantBits());
+            }
+            case JSONB -> out.int8(JSONB_VERSION).text(type.format(value, zone));
+            case OID_ALIAS -> out.int32((int) ((NamedOid) value).oid());
+            case ARRAY -> writeArray(out, type.element(), SqlType.elements(value), zone);
+            case ROW -> writeRow(out, type.fields(), SqlType.elements(value), zone);
+            default -> out.text(type.format(value, zone));
+        }
+    }
+
+    private static void writeNumeric(MessageWriter out, BigDecimal value) {
+        int scale = Math.max(0, value.scale());
+        int fractionGroups = (scale + GROUP_DIGITS - 1) / GROUP_DIGITS;
+        String unpadded = value.abs()
+                .setScale(fractionGroups * GROUP_DIGITS)
+                .unscaledValue()
+                .toString();
+        String digits = "0".repeat(Math.floorMod(-unpadded.length(), GROUP_DIGITS)) + unpadded;
+        int groups = digits.length() / GROUP_DIGITS;
+        int weight = value.signum() == 0 ? 0 : groups - fractionGroups - 1;
+        while (groups > 0 && digits.startsWith("0000", (groups - 1) * GROUP_DIGITS)) {
+            groups--;
+        }
+        out.int16(groups)
+                .int16(weight)
+                .int16(value.signum() < 0 ? NUMERIC_NEGATIVE : 0)
+                .int16(scale);
+        for (int i = 0; i < groups; i++) {
+            out.int16(Integer.parseInt(digits, i * GROUP_DIGITS, (i + 1) * GROUP_DIGITS, 10));
+        }
+    }
+
+    private static void writeArray(MessageWriter out, SqlType element, List<@Nullable Object> values, ZoneId zone) {
+        out.int32(values.isEmpty() ? 0 : 1)
+                .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
+                .int32(TypeOids.of(element));
+        if (!values.isEmpty()) {
+            out.int32(values.size()).int32(1);
+        }
+        for (Object value : values) {
+            write(out, element, value, true, zone);
+        }
+    }
+
+    private static void writeRow(
+            MessageWriter out, List<SqlType.Field> fields, List<@Nullable Object> values, ZoneId zone) {
+        out.int32(fields.size());
+        for (int i = 0; i < fields.size(); i++) {
+            SqlType type = fields.get(i).type();
+            write(out.int32(TypeOids.of(type)), type, values.get(i), true, zone);
+        }
+    }
+}

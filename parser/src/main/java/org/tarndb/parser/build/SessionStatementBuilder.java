@@ -1,0 +1,72 @@
+package org.tarndb.parser.build;
+
+import java.util.Locale;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.SessionStatement.Action;
+import org.tarndb.parser.ast.statement.SessionStatement.Discard;
+import org.tarndb.parser.grammar.TarnParser;
+import org.tarndb.parser.grammar.TarnParserBaseVisitor;
+
+/** Builder for the forms of {@link SessionStatement}. */
+final class SessionStatementBuilder extends TarnParserBaseVisitor<Action> {
+    private final AstBuilder builders;
+
+    SessionStatementBuilder(AstBuilder builders) {
+        this.builders = builders;
+    }
+
+    @Override
+    public Action visitPrepare(TarnParser.PrepareContext context) {
+        return new SessionStatement.Prepare(
+                builders.names.identifier(context.identifier()),
+                context.typeName().stream().map(builders.types::type).toList(),
+                builders.statements.visitDataStatement(context.dataStatement()));
+    }
+
+    @Override
+    public Action visitExecute(TarnParser.ExecuteContext context) {
+        return new SessionStatement.Execute(
+                builders.names.identifier(context.identifier()),
+                context.expression().stream()
+                        .map(builders.expressions::expression)
+                        .toList());
+    }
+
+    @Override
+    public Action visitDeallocate(TarnParser.DeallocateContext context) {
+        return new SessionStatement.Deallocate(builders.names.optional(context.identifier()));
+    }
+
+    @Override
+    public Action visitDeclareCursor(TarnParser.DeclareCursorContext context) {
+        return new SessionStatement.Declare(
+                builders.names.identifier(context.identifier()),
+                context.WITH() != null,
+                builders.queries.query(context.query()));
+    }
+
+    @Override
+    public Action visitFetchCursor(TarnParser.FetchCursorContext context) {
+        String count =
+                context.EXACT_NUMBER() == null ? "1" : context.EXACT_NUMBER().getText();
+        if (!count.matches("\\d{1,18}")) {
+            throw builders.source.error(context, "the row count must be an integer", null);
+        }
+        return new SessionStatement.Fetch(
+                builders.names.identifier(context.identifier()),
+                context.ALL() != null ? Long.MAX_VALUE : Long.parseLong(count),
+                context.MOVE() != null);
+    }
+
+    @Override
+    public Action visitCloseCursor(TarnParser.CloseCursorContext context) {
+        return new SessionStatement.Close(builders.names.optional(context.identifier()));
+    }
+
+    @Override
+    public Action visitDiscard(TarnParser.DiscardContext context) {
+        return context.TEMPORARY() != null
+                ? Discard.TEMP
+                : Discard.valueOf(context.getStop().getText().toUpperCase(Locale.ROOT));
+    }
+}

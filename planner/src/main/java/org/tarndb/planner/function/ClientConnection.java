@@ -1,0 +1,34 @@
+package org.tarndb.planner.function;
+
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
+
+/** A network connection as other sessions see it. Thread-safe. */
+public interface ClientConnection {
+    /** A row of {@code pg_stat_activity}. */
+    record Activity(
+            String applicationName,
+            InetSocketAddress client,
+            Instant connected,
+            @Nullable Instant transactionStart,
+            @Nullable Instant queryStart,
+            Instant stateChange,
+            String state,
+            String query) {}
+
+    int processId();
+
+    /** Returns the user that logged in. */
+    String user();
+
+    /** Samples the current activity. The values may be slightly inconsistent with each other. */
+    Activity activity();
+
+    /** Cancels the running statement, if there is one. */
+    void cancel();
+
+    /** Reports an error to the client and closes the connection, without waiting for either. */
+    void terminate(TarnException reason);
+}

@@ -1,0 +1,55 @@
+package org.tarndb.planner.function;
+
+import java.util.function.Consumer;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** Functions that identify, cancel and terminate connections. */
+final class ConnectionFunctions implements FunctionLibrary {
+    @Override
+    public String title() {
+        return "Connections";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
+                        (long) SystemFunctions.services(a).processId())
+                .stable();
+        d.scalar(
+                        "pg_cancel_backend(pid integer) -> boolean",
+                        "Cancels the statement of a network connection.",
+                        a -> signal(a, ClientConnection::cancel))
+                .volatileResult();
+        d.scalar(
+                        "pg_terminate_backend(pid integer) -> boolean",
+                        "Closes a network connection.",
+                        a -> signal(a, ConnectionFunctions::terminate))
+                .volatileResult();
+        d.scalar(
+                        "pg_is_in_recovery() -> boolean",
+                        "Whether this node is a follower.",
+                        a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
+                .volatileResult();
+    }
+
+    private static void terminate(ClientConnection connection) {
+        connection.terminate(
+                new TarnException(ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+    }
+
+    private static boolean signal(Arguments a, Consumer<ClientConnection> action) {
+        SessionServices services = SystemFunctions.services(a);
+        for (ClientConnection connection : services.connections()) {
+            if (connection.processId() == (Long) a.value(0)) {
+                if (!connection.user().equals(a.context().session().user())) {
+                    services.authorizer().requireAdministrator("signal the connections of other users");
+                }
+                action.accept(connection);
+                a.context().cancellation().throwIfCancelled();
+                return true;
+            }
+        }
+        return false;
+    }
+}

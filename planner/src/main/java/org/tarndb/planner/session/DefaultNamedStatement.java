@@ -1,0 +1,151 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.api.NamedStatement;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
+
+/** The implementation of {@link NamedStatement}, created by PREPARE or by the protocol's Parse message. */
+final class DefaultNamedStatement implements NamedStatement {
+    /** A rough estimate of the syntax tree and plan, per character of SQL. */
+    private static final long BYTES_PER_CHARACTER = 32;
+
+    private final @Nullable DefaultPreparedSql prepared;
+    private final List<SqlType> parameterTypes = new ArrayList<>();
+    private final int[] declaredOids;
+
+    /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
+    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
+        this.prepared = prepared;
+        this.declaredOids = declaredOids;
+        List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTypes();
+        for (int i = 0; i < Math.max(inferred.size(), declared.size()); i++) {
+            SqlType type = i < declared.size() ? declared.get(i) : null;
+            parameterTypes.add(
+                    type != null ? type : i < inferred.size() ? inferred.get(i).unconstrained() : SqlType.TEXT);
+        }
+    }
+
+    @Nullable
+    DefaultPreparedSql prepared() {
+        return prepared;
+    }
+
+    @Nullable
+    Statement syntax() {
+        return prepared == null ? null : prepared.parsed().statement();
+    }
+
+    long heapBytes() {
+        return BYTES_PER_CHARACTER * (sql().length() + parameterTypes.size());
+    }
+
+    /** Executes the statement. The caller applies the statement timeout. */
+    Result execute(Parameters values, Cancellation cancellation) {
+        if (prepared == null) {
+            return Result.ofCount(0);
+        }
+        int used = prepared.parameterTypes().size();
+        return prepared.session()
+                .execute(
+                        prepared,
+                        used == values.count() ? values : values.slice(0, used),
+                        DefaultSession.NO_TIMEOUT,
+                        cancellation);
+    }
+
+    /** Returns the command tag without its row count. */
+    String command() {
+        if (prepared == null) {
+            return "";
+        }
+        Statement body = syntax() instanceof WithStatement with ? with.body() : syntax();
+        if (body instanceof DmlStatement) {
+            return body instanceof Insert
+                    ? "INSERT 0"
+                    : body instanceof Update ? "UPDATE" : body instanceof Delete ? "DELETE" : "MERGE";
+        }
+        if (body instanceof CreateTableAs || !(prepared.planned().plan() instanceof CommandPlan plan)) {
+            return body instanceof Copy ? "COPY" : "SELECT";
+        }
+        return switch (plan.command()) {
+            case "START TRANSACTION" -> spelling("START", "START TRANSACTION", "BEGIN");
+            case "ANALYZE" -> spelling("VACUUM", "VACUUM", "ANALYZE");
+            case "SET", "SET SCHEMA", "SET TRANSACTION" -> spelling("RESET", "RESET", "SET");
+            case "ROLLBACK TO SAVEPOINT" -> "ROLLBACK";
+            case "RELEASE SAVEPOINT" -> "RELEASE";
+            default -> plan.command().replace(" ONLINE", "");
+        };
+    }
+
+    /** Chooses between the tags of synonyms that have the same syntax tree. */
+    private String spelling(String keyword, String tag, String otherwise) {
+        return sql().regionMatches(
+                                true,
+                                Objects.requireNonNull(syntax()).position().offset(),
+                                keyword,
+                                0,
+                                keyword.length())
+                ? tag
+                : otherwise;
+    }
+
+    @Override
+    public String sql() {
+        return prepared == null ? "" : prepared.sql();
+    }
+
+    @Override
+    public List<ResultColumn> columns() {
+        return prepared == null ? List.of() : prepared.columns();
+    }
+
+    @Override
+    public List<SqlType> parameterTypes() {
+        return parameterTypes;
+    }
+
+    @Override
+    public int parameterOid(int index) {
+        return index < declaredOids.length && declaredOids[index] != 0
+                ? declaredOids[index]
+                : TypeOids.of(parameterTypes.get(index));
+    }
+
+    @Override
+    public Origin origin(ResultColumn column) {
+        TableName name = column.table();
+        SchemaObject table = prepared == null || name == null
+                ? null
+                : prepared.planned().catalog().object(name);
+        for (int i = 0; table != null && i < table.columns().size(); i++) {
+            if (table.columns().get(i).name().equals(column.name())) {
+                return new Origin((int) TypeOids.ofObject(table.id()), i + 1);
+            }
+        }
+        return new Origin(0, 0);
+    }
+
+    @Override
+    public @Nullable CopyFormat copyFormat() {
+        return prepared == null ? null : prepared.planned().plan().copyFormat();
+    }
+}

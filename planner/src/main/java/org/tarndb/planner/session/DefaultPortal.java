@@ -1,0 +1,147 @@
+package org.tarndb.planner.session;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Portal;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The implementation of {@link Portal}, created by DECLARE or by the protocol's Bind message. */
+final class DefaultPortal implements Portal {
+    /** A rough estimate of the batches that an open query holds. */
+    private static final long QUERY_BYTES = 16 << 10;
+
+    /** The event that closes a portal. */
+    enum Lifetime {
+        UNTIL_TRANSACTION_END,
+        UNTIL_ROLLBACK,
+        UNTIL_CLOSED
+    }
+
+    private final DefaultNamedStatement statement;
+    private final Parameters parameters;
+    private final IntPredicate binaryColumns;
+    private final Cancellation cancellation;
+    private Lifetime lifetime = Lifetime.UNTIL_TRANSACTION_END;
+    private String command = "";
+    private boolean started;
+    private boolean failed;
+    private @Nullable Rows rows;
+    private long updateCount;
+
+    DefaultPortal(
+            DefaultNamedStatement statement,
+            Parameters parameters,
+            IntPredicate binaryColumns,
+            Cancellation cancellation) {
+        this.statement = statement;
+        this.parameters = parameters;
+        this.binaryColumns = binaryColumns;
+        this.cancellation = cancellation;
+    }
+
+    Cancellation cancellation() {
+        return cancellation;
+    }
+
+    Lifetime lifetime() {
+        return lifetime;
+    }
+
+    void setLifetime(Lifetime lifetime) {
+        this.lifetime = lifetime;
+    }
+
+    long heapBytes() {
+        long bytes = QUERY_BYTES + statement.heapBytes();
+        for (int i = 0; i < parameters.count(); i++) {
+            Object value = parameters.value(i);
+            bytes += value == null
+                    ? 0
+                    : Objects.requireNonNull(parameters.type(i)).heapBytes(value);
+        }
+        return bytes;
+    }
+
+    /** Executes the statement on the first call. Later calls only check that more rows can be fetched. */
+    void run() {
+        if (failed || (started && !command.isEmpty() && statement.columns().isEmpty())) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
+        }
+        if (!started) {
+            skip(statement.command());
+            failed = true;
+            Result result = statement.execute(parameters, cancellation);
+            failed = false;
+            rows = result.rows();
+            updateCount = Math.max(0, result.updateCount());
+        }
+    }
+
+    /** Completes the portal with a command tag, without executing its statement. */
+    void skip(String tag) {
+        started = true;
+        command = tag;
+    }
+
+    @Override
+    public DefaultNamedStatement statement() {
+        return statement;
+    }
+
+    @Override
+    public boolean isBinary(int column) {
+        return binaryColumns.test(column);
+    }
+
+    @Override
+    public @Nullable Rows nextRow() {
+        if (rows != null) {
+            failed = true;
+            cancellation.throwIfCancelled();
+            if (!rows.next()) {
+                close();
+            }
+            failed = false;
+        }
+        return rows;
+    }
+
+    @Override
+    public String tag(long fetchedRows) {
+        return switch (command) {
+            case "SELECT", "INSERT 0", "UPDATE", "DELETE", "MERGE", "COPY", "FETCH", "MOVE" ->
+                command + " " + (updateCount + fetchedRows);
+            default -> command;
+        };
+    }
+
+    /** Returns a view of the remaining rows. Closing it leaves the portal open. */
+    Rows remainingRows() {
+        if (rows == null) {
+            return new ListRows(statement.columns(), List.of());
+        }
+        return new ForwardingRows(rows) {
+            @Override
+            public boolean next() {
+                return nextRow() != null;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    void close() {
+        try (Rows open = rows) {
+            rows = null;
+        }
+    }
+}

@@ -1,0 +1,315 @@
+package org.tarndb.planner.session;
+
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.StartTransaction;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.api.NamedStatement;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Portal;
+import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
+
+/** The implementation of {@link RemoteSession}. */
+final class DefaultRemoteSession implements RemoteSession, ClientConnection {
+
+    private final DefaultSession session;
+    private final SessionTransaction transaction;
+    private final SessionObjects objects;
+    private final String user;
+    private final InetSocketAddress client;
+    private final Clock clock;
+    private final Instant connected;
+    private final LongSupplier idleTimeoutNanos;
+    private final LongSupplier idleInTransactionTimeoutNanos;
+    private Cancellation.@Nullable Registration timer;
+
+    // The state that other sessions read
+    private volatile @Nullable Cancellation running;
+    private volatile State lastState = State.IDLE;
+    private volatile String query = "";
+    private volatile @Nullable Instant transactionStart;
+    private volatile @Nullable Instant queryStart;
+    private volatile Instant idleStart;
+
+    DefaultRemoteSession(DefaultSession session, String user, InetSocketAddress client) {
+        this.session = session;
+        this.transaction = session.transaction();
+        this.objects = session.objects();
+        this.user = user;
+        this.client = client;
+        this.clock = session.engine().database().env().clock();
+        this.connected = clock.now();
+        this.idleStart = connected;
+        this.idleTimeoutNanos = session.settings().defineDuration("idle_session_timeout");
+        this.idleInTransactionTimeoutNanos = session.settings().defineDuration("idle_in_transaction_session_timeout");
+    }
+
+    @Override
+    public Session session() {
+        return session;
+    }
+
+    @Override
+    public int processId() {
+        return session.processId();
+    }
+
+    @Override
+    public void setDefault(String name, String value) {
+        session.settings().setDefault(name, value);
+    }
+
+    @Override
+    public int settingsVersion() {
+        return session.settings().version();
+    }
+
+    @Override
+    public long idleTimeoutNanos() {
+        return (transaction.isInBlock() ? idleInTransactionTimeoutNanos : idleTimeoutNanos).getAsLong();
+    }
+
+    @Override
+    public List<StatementText> split(String sql) {
+        int semicolon = sql.indexOf(';');
+        String stripped = sql.stripLeading();
+        if (stripped.isEmpty()) {
+            return List.of();
+        }
+        if (Character.isLetter(stripped.charAt(0))
+                && (semicolon < 0 || sql.substring(semicolon + 1).isBlank())) {
+            return List.of(new StatementText(sql, 0));
+        }
+        return ScriptSplitter.split(sql).stream()
+                .map(statement ->
+                        new StatementText(statement.text(), statement.start().offset()))
+                .toList();
+    }
+
+    @Override
+    public NamedStatement parse(String name, String sql, int[] parameterOids) {
+        if (name.isEmpty()) {
+            objects.closeStatement(name);
+        }
+        int count = split(sql).size();
+        if (count > 1) {
+            throw new TarnException(
+                    ErrorCode.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
+        }
+        List<@Nullable SqlType> types = new ArrayList<>(parameterOids.length);
+        for (int oid : parameterOids) {
+            types.add(declaredType(oid));
+        }
+        DefaultPreparedSql prepared = null;
+        if (count == 1) {
+            Cancellation cancellation = start(sql, session.newCancellation());
+            ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
+            requireRunnable(parsed.statement());
+            prepared = DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation);
+        }
+        DefaultNamedStatement statement = new DefaultNamedStatement(prepared, types, parameterOids);
+        objects.add(name, statement);
+        return statement;
+    }
+
+    /** Returns null for a type to infer. That includes enums, so that each new plan sees their current labels. */
+    private static @Nullable SqlType declaredType(int oid) {
+        SqlType type = TypeOids.builtin(oid);
+        if (type == null && oid > 0 && oid < TypeOids.FIRST_USER_OID) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "parameter type with OID " + oid + " is not supported");
+        }
+        return type;
+    }
+
+    @Override
+    public NamedStatement statement(String name) {
+        DefaultNamedStatement statement = objects.statement(name);
+        requireRunnable(statement.syntax());
+        DefaultPreparedSql prepared = statement.prepared();
+        if (prepared != null && prepared.isStale()) {
+            prepared.replan(start(prepared.sql(), session.newCancellation()));
+        }
+        return statement;
+    }
+
+    private void requireRunnable(@Nullable Statement statement) {
+        if (statement != null && !(statement instanceof Commit) && !(statement instanceof Rollback)) {
+            transaction.requireNotFailed();
+        }
+    }
+
+    @Override
+    public void closeStatement(String name) {
+        objects.closeStatement(name);
+    }
+
+    @Override
+    public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
+        DefaultPortal portal = new DefaultPortal(
+                (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
+        objects.add(name, portal);
+        return portal;
+    }
+
+    @Override
+    public Portal portal(String name) {
+        return objects.portal(name);
+    }
+
+    @Override
+    public void closePortal(String name) {
+        objects.closePortal(name);
+    }
+
+    @Override
+    public void execute(Portal target, boolean last) {
+        DefaultPortal portal = (DefaultPortal) target;
+        Statement statement = portal.statement().syntax();
+        requireRunnable(statement);
+        start(portal.statement().sql(), portal.cancellation());
+        if (!last) {
+            transaction.beginScript();
+        }
+        boolean endsBlock =
+                statement instanceof Commit || (statement instanceof Rollback rollback && rollback.savepoint() == null);
+        if (endsBlock && transaction.hasFailed()) {
+            session.rollback();
+            portal.skip("ROLLBACK");
+        } else if (statement instanceof StartTransaction && transaction.isInBlock()) {
+            session.warn("there is already a transaction in progress");
+            portal.skip(portal.statement().command());
+        } else {
+            if (endsBlock && !transaction.isInBlock()) {
+                session.warn("there is no transaction in progress");
+            }
+            portal.run();
+        }
+    }
+
+    /** Makes a step visible and cancelable. The timeout applies to each step, so a suspended portal does not expire. */
+    private Cancellation start(String sql, Cancellation cancellation) {
+        stopTimer();
+        cancellation.throwIfCancelled();
+        Instant now = clock.now();
+        if (transactionStart == null) {
+            transactionStart = now;
+        }
+        queryStart = now;
+        running = cancellation;
+        query = sql;
+        long timeoutNanos = session.settings().timeoutNanos();
+        if (timeoutNanos > 0) {
+            timer = session.engine().timer().schedule(cancellation, timeoutNanos);
+        }
+        return cancellation;
+    }
+
+    private void stopTimer() {
+        if (timer != null) {
+            timer.close();
+            timer = null;
+        }
+    }
+
+    @Override
+    public void sync() {
+        try {
+            if (transaction.isOpen()) {
+                session.requireOpen();
+            }
+            session.endScript(true);
+        } finally {
+            becomeIdle();
+        }
+    }
+
+    @Override
+    public void abort(TarnException error) {
+        objects.closePortal("");
+        if (transaction.isInBlock()) {
+            transaction.failBlock(error);
+        }
+        session.endScript(false);
+        becomeIdle();
+    }
+
+    private void becomeIdle() {
+        stopTimer();
+        if (!transaction.isInBlock()) {
+            transactionStart = null;
+        }
+        lastState = state();
+        idleStart = clock.now();
+        running = null;
+    }
+
+    @Override
+    public State state() {
+        if (transaction.hasFailed()) {
+            return State.FAILED;
+        }
+        return transaction.isInBlock() ? State.IN_TRANSACTION : State.IDLE;
+    }
+
+    @Override
+    public String user() {
+        return user;
+    }
+
+    @Override
+    public Activity activity() {
+        String text = query;
+        boolean active = running != null;
+        Instant started = queryStart;
+        String state = switch (lastState) {
+            case IDLE -> "idle";
+            case IN_TRANSACTION -> "idle in transaction";
+            case FAILED -> "idle in transaction (aborted)";
+        };
+        return new Activity(
+                session.settings().applicationName(),
+                client,
+                connected,
+                transactionStart,
+                started,
+                active && started != null ? started : idleStart,
+                active ? "active" : state,
+                text);
+    }
+
+    @Override
+    public void cancel() {
+        Cancellation cancellation = running;
+        if (cancellation != null) {
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceling statement due to user request"));
+        }
+    }
+
+    @Override
+    public void terminate(TarnException reason) {
+        session.stop(reason);
+    }
+
+    @Override
+    public void close() {
+        stopTimer();
+        session.close();
+    }
+}

@@ -1,0 +1,79 @@
+package org.tarndb.planner.system;
+
+import static org.tarndb.planner.system.InformationSchema.number;
+import static org.tarndb.planner.system.InformationSchema.row;
+import static org.tarndb.planner.system.InformationSchema.text;
+import static org.tarndb.planner.system.MonitoringViews.time;
+import static org.tarndb.planner.system.MonitoringViews.timestamp;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Passwords;
+import org.tarndb.planner.calcite.schema.VirtualTable;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.SessionInfo;
+
+/** The view {@code pg_stat_activity}, which lists the network connections. */
+final class ActivityView {
+    private static final int MAX_QUERY_LENGTH = 1024;
+    private static final List<VirtualTable.Column> COLUMNS = List.of(
+            text("datname"),
+            number("pid"),
+            text("usename"),
+            text("application_name"),
+            text("backend_type"),
+            text("query"),
+            text("state"),
+            text("client_addr"),
+            number("client_port"),
+            timestamp("backend_start"),
+            timestamp("xact_start"),
+            timestamp("query_start"),
+            timestamp("state_change"));
+    /** The number of leading columns that every user may see. */
+    private static final int PUBLIC_COLUMNS = 5;
+
+    private ActivityView() {}
+
+    static VirtualTable create() {
+        return new VirtualTable("pg_stat_activity", COLUMNS, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            context.session()
+                    .services()
+                    .connections()
+                    .forEach(connection -> rows.add(describe(connection, context.session())));
+            return rows;
+        });
+    }
+
+    private static @Nullable Object[] describe(ClientConnection connection, SessionInfo reader) {
+        ClientConnection.Activity activity = connection.activity();
+        int[] query = Passwords.redact(activity.query())
+                .codePoints()
+                .limit(MAX_QUERY_LENGTH)
+                .toArray();
+        @Nullable
+        Object[] row = row(
+                reader.catalog(),
+                (long) connection.processId(),
+                connection.user(),
+                activity.applicationName(),
+                "client backend",
+                new String(query, 0, query.length),
+                activity.state(),
+                activity.client().getAddress().getHostAddress(),
+                (long) activity.client().getPort(),
+                time(activity.connected()),
+                time(activity.transactionStart()),
+                time(activity.queryStart()),
+                time(activity.stateChange()));
+        if (!connection.user().equals(reader.user())
+                && !reader.services().authorizer().isAdministrator()) {
+            Arrays.fill(row, PUBLIC_COLUMNS, row.length, null);
+            row[PUBLIC_COLUMNS] = "<insufficient privilege>";
+        }
+        return row;
+    }
+}
