@@ -21,11 +21,6 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>org.postgresql</groupId>
-      <artifactId>postgresql</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-cli</artifactId>
     </dependency>

@@ -12,8 +12,8 @@ import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.StandardStreams;
 
 /** The outcome of running the shell in this JVM with redirected streams. */
-record ShellRun(int exitCode, String out, String err) {
-    static ShellRun of(String input, String... args) {
+public record ShellRun(int exitCode, String out, String err) {
+    public static ShellRun of(String input, String... args) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         StandardStreams streams =

@@ -75,13 +75,13 @@ public final class TerminalSession implements AutoCloseable {
         }
     }
 
-    void type(String keys) throws IOException {
+    public void type(String keys) throws IOException {
         process.getOutputStream().write(keys.getBytes(UTF_8));
         process.getOutputStream().flush();
     }
 
     /** Consumes and returns the raw output up to the end of the first match. */
-    synchronized String expect(String regex) throws InterruptedException {
+    public synchronized String expect(String regex) throws InterruptedException {
         long deadline = System.currentTimeMillis() + TIMEOUT_MILLIS;
         Matcher matcher = Pattern.compile(regex).matcher(unread);
         while (!matcher.reset().find()) {
@@ -95,7 +95,7 @@ public final class TerminalSession implements AutoCloseable {
     }
 
     /** Waits for the next prompt, and returns the visible text that was printed since the editor accepted a line. */
-    String awaitPrompt() throws InterruptedException {
+    public String awaitPrompt() throws InterruptedException {
         String raw = expect(Pattern.quote(EDITOR_START));
         return raw.substring(Math.max(0, raw.lastIndexOf(EDITOR_END)))
                 .replaceAll("\\e(\\[[0-9;?]*[a-zA-Z]|[=>])", "")

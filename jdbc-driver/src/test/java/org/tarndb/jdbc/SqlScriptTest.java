@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,7 @@ import org.tarndb.storage.testkit.PostgresServer;
  * Tarn, and their results are written by hand.
  */
 @Tag("both-tiers")
-class SqlScriptTest {
+public class SqlScriptTest {
     private static final Path SCRIPTS = Path.of("src/test/sql");
     private static final String RESULT = "-->";
 
@@ -55,18 +56,24 @@ class SqlScriptTest {
     @MethodSource("scripts")
     void returnsExpectedResults(String name) throws Exception {
         String url = ExternalPrograms.ENABLED ? createPostgresDatabase(name) : "jdbc:tarn:" + directory;
-        List<String> lines = Files.readAllLines(SCRIPTS.resolve(name));
+        run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
+    }
+
+    /** Runs a script and checks or records its results. The source is called again for each {@code @reopen}. */
+    public static void run(Path script, Callable<Connection> source) throws Exception {
+        Path name = script.getFileName();
+        List<String> lines = Files.readAllLines(script);
         List<String> transcript = new ArrayList<>();
         List<String> differences = new ArrayList<>();
         StringBuilder sql = new StringBuilder();
-        Connection connection = connect(url);
+        Connection connection = connect(source);
         try {
             for (int i = 0; i < lines.size(); i++) {
                 String line = lines.get(i);
                 transcript.add(line);
                 if (line.equals("-- @reopen")) {
                     connection.close();
-                    connection = connect(url);
+                    connection = connect(source);
                 }
                 if (line.isBlank() || line.startsWith("--")) {
                     continue;
@@ -91,7 +98,7 @@ class SqlScriptTest {
         }
         assertTrue(sql.isEmpty(), "unterminated statement: " + sql);
         if (ExternalPrograms.ENABLED && Boolean.getBoolean("record")) {
-            Files.write(SCRIPTS.resolve(name), transcript);
+            Files.write(script, transcript);
         } else {
             assertTrue(differences.isEmpty(), () -> String.join("\n", differences));
         }
@@ -105,8 +112,8 @@ class SqlScriptTest {
         return PostgresServer.url().replace("/postgres?", "/" + name + "?");
     }
 
-    private static Connection connect(String url) throws SQLException {
-        Connection connection = DriverManager.getConnection(url);
+    private static Connection connect(Callable<Connection> source) throws Exception {
+        Connection connection = source.call();
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TIME ZONE 'UTC'");
             if (System.getProperty("work_mem") != null) {

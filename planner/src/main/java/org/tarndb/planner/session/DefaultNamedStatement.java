@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
@@ -36,7 +37,7 @@ final class DefaultNamedStatement implements NamedStatement {
     DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
         this.prepared = prepared;
         this.declaredOids = declaredOids;
-        List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTypes();
+        List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTargets();
         for (int i = 0; i < Math.max(inferred.size(), declared.size()); i++) {
             SqlType type = i < declared.size() ? declared.get(i) : null;
             parameterTypes.add(

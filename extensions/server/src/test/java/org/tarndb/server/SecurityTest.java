@@ -1,0 +1,234 @@
+package org.tarndb.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.server.TestServer.assertState;
+import static org.tarndb.server.TestServer.run;
+import static org.tarndb.server.WireClient.VERSION_3_0;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Server;
+import org.tarndb.planner.api.ServerSettings;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.error.TarnException;
+
+/** Authentication, TLS, and the administration of the server and its connections. */
+class SecurityTest {
+    private static final int SSL_REQUEST = 80_877_103;
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void generatesPrivatePasswordOnce() throws Exception {
+        String url = "jdbc:tarn:" + directory + ";listen=127.0.0.1:0";
+        Path file = directory.resolve("admin.password");
+        try (Connection first = DriverManager.getConnection(url)) {
+            assertTrue(first.getWarnings().getMessage().contains("admin.password"));
+        }
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        String password = Files.readString(file).strip();
+        DriverManager.getConnection(url).close();
+        Files.delete(file);
+        try (Connection again = DriverManager.getConnection(url)) {
+            DriverManager.getConnection(
+                            "jdbc:postgresql://127.0.0.1:" + run(again, "SHOW port") + "/tarn", "tarn", password)
+                    .close();
+            assertFalse(Files.exists(file));
+        }
+    }
+
+    @Test
+    void rejectsBadLogins() throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient impatient = new WireClient(server.port)) {
+            server.run("CREATE USER nopassword; CREATE ROLE nologin PASSWORD 'x'");
+            for (String user : List.of("tarn", "unknown", "nopassword")) {
+                assertState("28P01", () -> DriverManager.getConnection(server.url(""), user, "x"));
+            }
+            assertState("28000", () -> DriverManager.getConnection(server.url(""), "nologin", "x"));
+            assertState(
+                    "3D000",
+                    () -> DriverManager.getConnection(
+                            server.url("").replace("/tarn", "/other"), "tarn", TestServer.PASSWORD));
+            assertState("42704", () -> server.connect("options=--allowed_locations=*"));
+            assertEquals(salt(server, "unknown"), salt(server, "unknown"));
+            assertNotEquals(salt(server, "unknown"), salt(server, "other"));
+            assertEquals('N', impatient.startup(SSL_REQUEST + 1).readByte());
+            assertEquals('N', impatient.startup(SSL_REQUEST).readByte());
+            impatient.startup(VERSION_3_0, "user", "tarn", "").until('R');
+            assertEquals("E(FATAL 08P01) closed", impatient.query("SELECT 1"));
+        }
+    }
+
+    private static String salt(TestServer server, String user) throws IOException {
+        try (WireClient client = new WireClient(server.port)) {
+            client.startup(VERSION_3_0, "user", user, "").until('R');
+            return client.challenge().split(",", -1)[1];
+        }
+    }
+
+    @Test
+    void normalizesPasswordsWherePossible() throws Exception {
+        try (TestServer server = new TestServer()) {
+            server.run("CREATE USER a PASSWORD 'Ⅸ'; CREATE USER b PASSWORD 'Ⅸ\007'");
+            DriverManager.getConnection(server.url(""), "a", "IX").close();
+            DriverManager.getConnection(server.url(""), "b", "Ⅸ\007").close();
+            assertState("28P01", () -> DriverManager.getConnection(server.url(""), "b", "IX\007"));
+        }
+    }
+
+    @Test
+    void servesTlsWithChannelBinding() throws Exception {
+        createCertificate();
+        Path certificate = directory.resolve("CERTIFICATE");
+        try (TestServer server = new TestServer("mem:;listen=0;tls_certificate=" + certificate + ";tls_key="
+                        + directory.resolve("PRIVATE KEY"));
+                Connection connection =
+                        server.connect("sslmode=verify-full&channelBinding=require&sslrootcert=" + certificate);
+                WireClient attacker = new WireClient(server.port)) {
+            run(connection, "SELECT pg_sleep(0.4)");
+            assertEquals("on", run(connection, "SHOW ssl"));
+            assertEquals(
+                    "E(FATAL 08P01) closed",
+                    attacker.startup(SSL_REQUEST)
+                            .startup(VERSION_3_0, "user", "tarn", "")
+                            .until('Z'));
+            server.run("SELECT pg_terminate_backend(pid) FROM pg_stat_activity");
+            server.await("", "SELECT pid FROM pg_stat_activity");
+            assertState("57P01", () -> run(connection, "SELECT 1"));
+        }
+    }
+
+    private void createCertificate() throws Exception {
+        Path file = directory.resolve("store");
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-keystore", file.toString()));
+        command.addAll(List.of("-genkeypair -keyalg EC -alias a -storepass secret -dname CN=test -ext san=ip:127.0.0.1"
+                .split(" ", -1)));
+        assertEquals(0, new ProcessBuilder(command).start().waitFor());
+        KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
+        writePem("CERTIFICATE", store.getCertificate("a").getEncoded());
+        writePem("PRIVATE KEY", store.getKey("a", "secret".toCharArray()).getEncoded());
+    }
+
+    private void writePem(String label, byte[] content) throws IOException {
+        Files.writeString(
+                directory.resolve(label),
+                "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(content) + "\n-----END "
+                        + label + "-----\n");
+    }
+
+    @Test
+    void rejectsPlaintextWhereTlsIsRequired() throws Exception {
+        Server.Host host = new Server.Host() {
+            @Override
+            public Session openSession() {
+                return SessionFactory.load().open(ConnectionSettings.of("mem:"));
+            }
+
+            @Override
+            public RemoteSession openRemoteSession(
+                    String user, InetSocketAddress client, Consumer<TarnException> onTerminate) {
+                throw new AssertionError();
+            }
+        };
+        ServerSettings settings = new ServerSettings(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null, true, 1, Long.MAX_VALUE, null);
+        try (Server server = new ServerProvider().start(settings, host);
+                WireClient client = new WireClient(server.address().getPort())) {
+            assertEquals(
+                    "E(FATAL 28000) closed",
+                    client.startup(VERSION_3_0, "user", "tarn", "").until('R'));
+        }
+    }
+
+    @Test
+    void invalidSettingsLeaveDatabaseClosed() throws Exception {
+        try (TestServer occupied = new TestServer()) {
+            for (String listen : List.of(
+                    "0.0.0.0:0",
+                    "x",
+                    "70000",
+                    "0;max_connections=0",
+                    "0;tls_certificate=missing",
+                    "" + occupied.port)) {
+                assertState("08001", () -> new TestServer(directory + ";keep_open=true;listen=" + listen));
+            }
+        }
+        new TestServer(directory + ";listen=0").close();
+    }
+
+    @Test
+    void onlyAdministratorsSeeAndSignalOtherUsers() throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient victim = server.logIn();
+                Connection admin = server.connect("")) {
+            victim.query("CREATE TABLE t (n int); CREATE USER ann PASSWORD 'hidden'");
+            String target = " FROM pg_stat_activity WHERE pid = " + victim.processId();
+            assertFalse(run(admin, "SELECT query" + target).contains("hidden"));
+            assertState("42501", () -> DriverManager.getConnection(server.url("options=--role=tarn"), "ann", "hidden"));
+            try (Connection ann = DriverManager.getConnection(server.url(""), "ann", "hidden")) {
+                run(ann, "DISCARD ALL");
+                assertEquals(
+                        "tarn,<insufficient privilege>,null", run(ann, "SELECT usename, query, client_addr" + target));
+                for (String sql : List.of(
+                        "SELECT pg_cancel_backend(pid)" + target,
+                        "SELECT pg_terminate_backend(pid)" + target,
+                        "SHUTDOWN",
+                        "PREPARE p AS TABLE t; EXECUTE p",
+                        "DECLARE c CURSOR WITH HOLD FOR TABLE t",
+                        "COPY t FROM STDIN")) {
+                    assertState("42501", () -> run(ann, sql));
+                }
+            }
+            assertState("42501", () -> run(admin, "BACKUP TO '" + directory + "'"));
+            victim.send('Q', "BEGIN; SELECT pg_sleep(600)").flush();
+            server.await("active,SELECT pg_sleep(600)", "SELECT state, query" + target);
+            assertEquals("t", run(admin, "SELECT pg_cancel_backend(pid)" + target));
+            assertTrue(victim.until('Z').endsWith("E(57014) Z(E)"));
+            assertEquals(
+                    "idle in transaction (aborted),t", run(admin, "SELECT state, pg_terminate_backend(pid)" + target));
+            assertEquals("E(FATAL 57P01) closed", victim.until('Z'));
+        }
+    }
+
+    @Test
+    void shutdownEndsConnectionsAndThreads() throws Exception {
+        try (TestServer server = new TestServer(directory + ";listen=0");
+                WireClient writer = server.logIn();
+                WireClient admin = server.logIn()) {
+            writer.query("BEGIN; CREATE TABLE t AS SELECT 1 n; COMMIT; BEGIN; DELETE FROM t");
+            assertEquals("C(SHUTDOWN) Z(I)", admin.query("SHUTDOWN"));
+            assertEquals("E(FATAL 57P01) closed", writer.until('Z'));
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().startsWith("tarn server " + server.port)) {
+                    thread.join(60_000);
+                    assertFalse(thread.isAlive(), thread.getName());
+                }
+            }
+            try (TestServer again = new TestServer(directory + ";listen=" + server.port)) {
+                assertEquals("1", again.run("TABLE t"));
+            }
+        }
+    }
+}
