@@ -39,6 +39,12 @@ final class CatalogCommands {
         client.print("SHOW INDEXES", matching(pattern));
     }
 
+    void listConnections() throws SQLException, IOException {
+        client.print(
+                "SELECT pid, usename, application_name, client_addr, state, query FROM pg_stat_activity ORDER BY pid",
+                row -> true);
+    }
+
     void listBuilds() throws SQLException, IOException {
         client.print(BUILDS, row -> true);
     }

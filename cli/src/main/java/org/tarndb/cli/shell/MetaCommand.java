@@ -15,6 +15,7 @@ enum MetaCommand {
     DV("[PATTERN]", "List views"),
     DI("[PATTERN]", "List indexes"),
     BUILDS("", "List online index builds"),
+    CONNECTIONS("", "List the server's connections"),
     IMPORT("FILE TABLE", "Load a CSV file, creating the table if necessary"),
     I("FILE", "Run a script"),
     O("[FILE]", "Send results to a file, or back to standard output"),

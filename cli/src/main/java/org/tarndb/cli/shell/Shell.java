@@ -194,6 +194,7 @@ final class Shell {
             case DV -> catalog.listRelations("view", first);
             case DI -> catalog.listIndexes(first);
             case BUILDS -> catalog.listBuilds();
+            case CONNECTIONS -> catalog.listConnections();
             case IMPORT -> timed(new CsvImport(client, output, Commands.expandHome(first), call.argument(1, ""))::run);
             case I -> include(first);
             case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));

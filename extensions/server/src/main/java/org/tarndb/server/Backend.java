@@ -1,6 +1,7 @@
 package org.tarndb.server;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.security.MessageDigest;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +24,7 @@ final class Backend {
     private final long connectedNanos;
     private final AtomicReference<@Nullable TarnException> termination = new AtomicReference<>();
     private final Signal ended = new Signal();
+    private volatile long terminatedNanos;
     private volatile @Nullable Thread thread;
     private volatile @Nullable RemoteSession session;
     private volatile @Nullable QueryProcessor queries;
@@ -51,6 +53,8 @@ final class Backend {
             } finally {
                 listener.remove(this);
             }
+        } catch (TarnException e) {
+            Listener.LOG.log(Level.DEBUG, "could not close a session", e);
         } catch (IOException | OutOfMemoryError e) {
             // The error cannot reach the client, which still sees the connection close.
         } finally {
@@ -72,23 +76,26 @@ final class Backend {
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
             TarnException reason = termination.get();
             return reason != null ? reason : QueryProcessor.toError(e);
+        } finally {
+            RemoteSession opened = session;
+            if (opened != null) {
+                opened.close();
+            }
         }
     }
 
     private void serve(Handshake.Login login) throws IOException {
-        try (RemoteSession opened =
-                listener.host().openRemoteSession(login.user(), transport.client(), this::terminate)) {
-            session = opened;
-            listener.admit(this, "on".equals(opened.session().setting("is_superuser")));
-            login.settings().forEach(opened::setDefault);
-            byte[] key = Scram.randomBytes(login.cancelKeyLength());
-            cancelKey = key;
-            transport.out().begin('K').int32(opened.processId()).bytes(key).end();
-            QueryProcessor processor =
-                    new QueryProcessor(opened, transport, new Notices(opened.session(), transport, listener::nanoTime));
-            queries = processor;
-            processor.run();
-        }
+        RemoteSession opened = listener.host().openRemoteSession(login.user(), transport.client(), this::terminate);
+        session = opened;
+        listener.admit(this, "on".equals(opened.session().setting("is_superuser")));
+        login.settings().forEach(opened::setDefault);
+        byte[] key = Scram.randomBytes(login.cancelKeyLength());
+        cancelKey = key;
+        transport.out().begin('K').int32(opened.processId()).bytes(key).end();
+        QueryProcessor processor =
+                new QueryProcessor(opened, transport, new Notices(opened.session(), transport, listener::nanoTime));
+        queries = processor;
+        processor.run();
     }
 
     void cancel(int processId, byte[] key) {
@@ -100,6 +107,9 @@ final class Backend {
 
     /** Makes the connection's thread stop its work, report the reason and close. Non-blocking. */
     void terminate(TarnException reason) {
+        if (termination.get() == null) {
+            terminatedNanos = listener.nanoTime();
+        }
         if (termination.compareAndSet(null, reason)) {
             transport.shutdownInput();
             RemoteSession current = session;
@@ -122,13 +132,13 @@ final class Backend {
         // Read after the state, so that an unchanged value proves that the state has lasted since the last check.
         long progress = transport.progress();
         long stalledNanos = nowNanos - lastProgressNanos;
-        if (progress != lastProgress) {
-            lastProgress = progress;
-            lastProgressNanos = nowNanos;
-        } else if (termination.get() != null) {
-            if ((writing || reading) && stalledNanos > GRACE_NANOS) {
+        if (termination.get() != null) {
+            if ((writing || reading) && nowNanos - terminatedNanos > GRACE_NANOS) {
                 transport.close();
             }
+        } else if (progress != lastProgress) {
+            lastProgress = progress;
+            lastProgressNanos = nowNanos;
         } else if (writing
                 ? stalledNanos / WRITE_TIMEOUT_FACTOR > timeoutNanos
                 : partial && stalledNanos > timeoutNanos) {

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.charset.CharsetEncoder;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Session;
 import org.tarndb.server.protocol.MessageReader;

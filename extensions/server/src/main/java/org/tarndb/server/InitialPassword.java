@@ -1,7 +1,6 @@
 package org.tarndb.server;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -44,9 +43,7 @@ final class InitialPassword implements AutoCloseable {
                 ScramVerifier.of(password.isEmpty() ? readOrGenerate() : password, Scram.randomBytes(RANDOM_BYTES));
         session.execute(
                 session.prepare("ALTER USER " + ADMINISTRATOR + " PASSWORD '" + verifier + "'"), new Parameters(0), 0);
-        if (usedFile != null) {
-            Listener.LOG.log(Level.INFO, warnings().get(0));
-        }
+
         return true;
     }
 

@@ -23,7 +23,7 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.server.protocol.ValueReader;
-import org.tarndb.snapshots.parquet.ValueWriter;
+import org.tarndb.server.protocol.ValueWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;

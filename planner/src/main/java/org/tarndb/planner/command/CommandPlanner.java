@@ -46,6 +46,7 @@ import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.view.RowCursor;
@@ -182,8 +183,9 @@ public final class CommandPlanner {
     /** Returns the value of one session variable, or the names and values of all variables. */
     private static CommandPlan show(ShowVariable node) {
         String name = node.name().toString().toLowerCase(Locale.ROOT);
-        List<ResultColumn> columns =
-                node.isAll() ? List.of(ListRows.text("name"), ListRows.text("value")) : List.of(ListRows.text(name));
+        List<ResultColumn> columns = node.isAll()
+                ? List.of(ListRows.text("name"), ListRows.text("value"))
+                : List.of(ResultColumn.of(name, SqlType.TEXT));
         return Command.withResult("SHOW", columns, session -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (node.isAll()) {

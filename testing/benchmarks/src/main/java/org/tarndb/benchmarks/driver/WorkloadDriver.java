@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.CompareCommand;
 import org.tarndb.benchmarks.compare.Engine;
 import org.tarndb.benchmarks.compare.ScaleCommand;
+import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
 import org.tarndb.benchmarks.compare.SpringBootCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Option;
 /** The {@code tarn bench} command, which runs the demo's workload on several databases in turn. */
 @Command(
         name = "tarn bench",
-        subcommands = {CompareCommand.class, ScaleCommand.class, SpringBootCommand.class},
+        subcommands = {CompareCommand.class, ScaleCommand.class, ServerBenchmarkCommand.class, SpringBootCommand.class},
         description = "Measure write latency during an index build, a checkpoint or a publication.%n")
 public final class WorkloadDriver extends BaseCommand {
     enum Operation {

@@ -1,0 +1,134 @@
+package org.tarndb.cli.remote;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.cli.ShellRun;
+import org.tarndb.cli.TarnCommand;
+import org.tarndb.cli.TerminalSession;
+import org.tarndb.cli.shell.ShellDriver;
+
+/** The shell against {@code tarn server} in a child JVM. */
+class RemoteShellTest {
+    @TempDir
+    static Path directory;
+
+    private static Process server;
+    private static String address;
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx256m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                TarnCommand.class.getName(),
+                "server",
+                directory.resolve("db").toString(),
+                "--port=0");
+        builder.environment().put("TARN_PASSWORD", "p@ss+");
+        server = builder.redirectErrorStream(true).start();
+        String line = server.inputReader().readLine();
+        assertTrue(line.startsWith("Listening on postgresql://tarn@127.0.0.1:"), line);
+        address = line.substring("Listening on ".length()).replace("@", ":p%40ss+@");
+    }
+
+    @AfterAll
+    static void stopServer() throws InterruptedException {
+        server.destroyForcibly().waitFor();
+    }
+
+    @Test
+    void printsSameOutputAsLocalShell() throws IOException {
+        Path csv = Files.writeString(directory.resolve("in.csv"), "id,name\n1," + "😀x".repeat(50_000) + "\n");
+        String script = """
+                CREATE TABLE same_a (id int PRIMARY KEY, v text, b boolean DEFAULT true, j jsonb DEFAULT '{"a": 1}');
+                COPY same_a (id, v) FROM STDIN;
+                1\tx
+                \\.
+                COPY same_a TO STDOUT;
+                BEGIN;
+                \\import %s same_b
+                COMMIT;
+                SELECT md5(name) FROM same_b;
+                SELECT n FROM generate_series(1, 2500) n;
+                \\dt same*
+                \\di same*
+                \\d same_a
+                SELECT 1,
+                  idd FROM same_a;
+                INSERT INTO same_a VALUES (1);
+                CREATE INDEX ON same_a (v) ONLINE;
+                TABLE same_a;
+                \\format json
+                SELECT *, j ? 'a' AS has, ARRAY[1, 2] AS list FROM same_a;
+                """.formatted(csv);
+        ShellRun local = ShellRun.of(script, "--continue-on-error");
+        ShellRun remote = ShellRun.of(script, "--continue-on-error", address);
+        assertEquals(local.err(), remote.err());
+        assertLinesMatch(local.out().lines(), remote.out().lines());
+    }
+
+    @Test
+    void reportsWrongPassword() {
+        ShellRun run = ShellRun.of("", address.replace("ss+", ""));
+        assertEquals(1, run.exitCode());
+        assertTrue(run.err().contains("28P01"), run.err());
+    }
+
+    @Test
+    void showsProgressAndCancels() throws Exception {
+        try (TerminalSession shell = new TerminalSession(directory, address)) {
+            shell.run("CREATE TABLE big AS SELECT * FROM generate_series(1, 20000) n;");
+            shell.type("CREATE INDEX slow ON big (n) ONLINE WITH (max_rows_per_second = 400);\r");
+            shell.expect("\\[#*\\.+] +\\d+% +[\\d,]+ rows/s +ETA \\d+:\\d\\d +scanning slow");
+            shell.type("\003");
+            assertTrue(shell.awaitPrompt().contains("57014"));
+            assertTrue(shell.run("\\builds").contains("slow"));
+            assertTrue(shell.run("\\connections").contains("tarn shell"));
+        }
+    }
+
+    @Test
+    void holds500ConnectionsAndStopsCleanlyOnSigterm() throws Exception {
+        ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
+        List<Connection> connections = new ArrayList<>();
+        try (Connection first = driver.connect();
+                Statement statement = first.createStatement()) {
+            statement.execute("CREATE TABLE kept (n int PRIMARY KEY); INSERT INTO kept VALUES (-1)");
+            for (int i = 0; i < 500; i++) {
+                connections.add(driver.connect());
+                connections.get(i).createStatement().execute("BEGIN; INSERT INTO kept VALUES (" + i + ")");
+            }
+            server.toHandle().destroy();
+            assertEquals(0, server.waitFor());
+            assertEquals(
+                    "57P01",
+                    assertThrows(SQLException.class, () -> statement.execute("SELECT 1"))
+                            .getSQLState());
+        } finally {
+            for (Connection connection : connections) {
+                connection.close();
+            }
+        }
+        startServer();
+        assertEquals(
+                "n\n-1\n", ShellRun.of("TABLE kept", "--format=csv", address).out());
+    }
+}

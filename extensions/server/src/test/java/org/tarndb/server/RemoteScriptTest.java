@@ -1,0 +1,32 @@
+package org.tarndb.server;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.jdbc.SqlScriptTest;
+
+/** Runs the driver's SQL scripts through pgjdbc. */
+class RemoteScriptTest {
+    private static final Path SCRIPTS = Path.of("../../jdbc-driver/src/test/sql");
+
+    static List<String> scripts() throws IOException {
+        try (Stream<Path> files = Files.list(SCRIPTS)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void returnsSameResultsAsEmbeddedDriver(String name) throws Exception {
+        try (TestServer server = new TestServer()) {
+            SqlScriptTest.run(SCRIPTS.resolve(name), () -> server.connect(""));
+        }
+    }
+}
