@@ -15,7 +15,6 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
-import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
@@ -174,7 +173,7 @@ final class SessionCommands {
         try (Cancellation.Registration link = cursor.cancellation().follow(cancellation)) {
             cursor.run();
             if (!node.move()) {
-                return Result.ofRows(ListRows.copyOf(cursor.remainingRows(), node.count()));
+                return Result.ofRows(session.materialize(cursor.remainingRows(), node.count()));
             }
             long moved = 0;
             while (moved < node.count() && cursor.nextRow() != null) {

@@ -43,6 +43,7 @@ class PrivilegeRulesTest {
             SET TRANSACTION READ WRITE
             SAVEPOINT p
             RELEASE p
+            DEALLOCATE ALL
             SET CONSTRAINTS ALL DEFERRED
             ROLLBACK
             COMMIT
