@@ -20,6 +20,8 @@ databaseChangeLog:
               - column: {name: balance, type: currency}
               - column: {name: ratio, type: double}
               - column: {name: details, type: jsonb}
+              - column: {name: alias, type: varchar}
+              - column: {name: tags, type: 'text[]'}
         - createTable: {tableName: animal, columns: [column: {name: id, type: int}]}
         - renameTable: {oldTableName: animal, newTableName: pet}
         - addColumn:

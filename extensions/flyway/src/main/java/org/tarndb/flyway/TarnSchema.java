@@ -35,11 +35,23 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
         jdbcTemplate.execute("DROP SCHEMA " + this + " CASCADE");
     }
 
-    /** Replaces the schema with an empty one. Flyway calls this method in a transaction. */
     @Override
     protected void doClean() throws SQLException {
-        doDrop();
-        doCreate();
+        for (String kind : List.of("VIEW", "TABLE", "SEQUENCE")) {
+            drop(kind, objects(kind));
+        }
+        drop(
+                "TYPE",
+                jdbcTemplate.queryForStringList(
+                        "SELECT typname FROM pg_type JOIN pg_namespace n ON n.oid = typnamespace"
+                                + " WHERE typtype = 'e' AND nspname = ?",
+                        name));
+    }
+
+    private void drop(String kind, List<String> objects) throws SQLException {
+        for (String object : objects) {
+            jdbcTemplate.execute("DROP " + kind + " IF EXISTS " + database.quote(name, object) + " CASCADE");
+        }
     }
 
     @Override

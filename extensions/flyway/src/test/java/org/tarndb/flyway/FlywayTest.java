@@ -36,8 +36,12 @@ class FlywayTest {
     @TempDir
     Path directory;
 
-    @Test
-    void migratesAndCleansEveryKindOfObject() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void migratesAndCleansEveryKindOfObject(boolean schemaExists) throws Exception {
+        if (schemaExists) {
+            execute("CREATE SCHEMA \"My_Shop\"");
+        }
         Flyway flyway = configure(CUSTOMER, """
                 CREATE TYPE mood AS ENUM ('a;b'); CREATE SEQUENCE ticket; /* ; /* ; */ ; */
                 CREATE VIEW emails AS SELECT email AS a$b FROM customer;

@@ -8,7 +8,7 @@ import org.tarndb.jdbc.TarnDriver;
 
 /** The Liquibase database {@code tarn}, which uses Liquibase's SQL generators for PostgreSQL. */
 public final class TarnDatabase extends PostgresDatabase {
-    static final String URL_PREFIX = "jdbc:tarn:";
+    private static final String URL_PREFIX = "jdbc:tarn:";
     private static final int POSTGRESQL_VERSION = 18;
 
     @Override

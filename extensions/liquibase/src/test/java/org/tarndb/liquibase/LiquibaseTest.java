@@ -52,7 +52,6 @@ class LiquibaseTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Disabled("needs pg_catalog")
     void appliesChangeTypesAndDropsAll() throws Exception {
         update("changes.yaml");
         assertEquals(List.of("10Ada", "11O'Neil", "100Eve"), query("SELECT id || name FROM person ORDER BY id"));
@@ -72,7 +71,6 @@ class LiquibaseTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Disabled("needs pg_catalog")
     void generatesChangeLogThatRecreatesSchema(@TempDir Path directory) throws Exception {
         update("reversible.yaml");
         List<String> columns = query("DESCRIBE person");

@@ -99,7 +99,7 @@ public final class JdbcTypes {
 
     /**
      * Returns the JDBC column size: digits for exact numbers, bits for floating-point numbers, characters for text and
-     * date/time values, and bytes for binary values.
+     * date/time values, and bytes for binary values. Tools recognize {@link Integer#MAX_VALUE} as unlimited.
      */
     public static int precision(SqlType type) {
         return switch (type.kind()) {
@@ -112,7 +112,7 @@ public final class JdbcTypes {
             case REAL -> 24;
             case DOUBLE_PRECISION -> 53;
             case CHAR, VARCHAR, TEXT, BYTEA, JSON, JSONB, ENUM, ROW, OID_ALIAS ->
-                type.precision() == SqlType.UNSPECIFIED ? SqlType.MAX_LENGTH : type.precision();
+                type.precision() == SqlType.UNSPECIFIED ? Integer.MAX_VALUE : type.precision();
             case DATE -> DATE_CHARS;
             case TIME -> TIME_CHARS + fraction(type);
             case TIMESTAMP -> DATE_CHARS + 1 + TIME_CHARS + fraction(type);
