@@ -46,6 +46,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
+import org.tarndb.planner.optimizer.rewrite.JoinDisjunctions;
 import org.tarndb.planner.optimizer.rewrite.JoinOrder;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -224,6 +225,8 @@ public final class QueryCompilation implements QueryPlanner {
                 asOfViews,
                 table -> IndexTerms.of(table, sources.view().catalog()));
         RelNode rel = LogicalRules.apply(inline(query), cancellation);
+        RelNode factored = JoinDisjunctions.apply(rel);
+        rel = factored == rel ? rel : LogicalRules.apply(factored, cancellation);
         rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
         rel = LogicalRules.apply(ColumnPruner.prune(rel), cancellation);
         subqueries.planAll(rel);

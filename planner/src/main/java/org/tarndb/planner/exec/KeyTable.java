@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
@@ -73,7 +74,7 @@ public final class KeyTable {
                     ? GOLDEN_RATIO
                     : key[i] instanceof LongVector longs
                             ? longs.values()[position]
-                            : types[i].hashKey(Objects.requireNonNull(key[i].get(position)))
+                            : types[i].hashKey(Objects.requireNonNull(value(key[i], position)))
                                     .hashCode();
             hash = (hash + value) * GOLDEN_RATIO;
             hash ^= hash >>> Integer.SIZE;
@@ -96,12 +97,19 @@ public final class KeyTable {
         for (int i = 0; i < key.length; i++) {
             boolean equal = key[i] instanceof LongVector longs && !longs.isNull(position) && !stored[i].isNull(number)
                     ? longs.values()[position] == ((LongVector) stored[i]).values()[number]
-                    : areEqual(types[i], key[i].get(position), stored[i].get(number));
+                    : areEqual(types[i], value(key[i], position), value(stored[i], number));
             if (!equal) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Reads a value, without a virtual call in the common case. */
+    private static @Nullable Object value(ColumnVector vector, int position) {
+        return vector instanceof ObjectVector objects && !objects.isNull(position)
+                ? objects.values()[position]
+                : vector.get(position);
     }
 
     private static boolean areEqual(SqlType type, @Nullable Object a, @Nullable Object b) {

@@ -68,7 +68,7 @@ final class ComparisonEvaluator extends CompiledExpr {
         int size = input.size();
         for (int row = 0; row < size; row++) {
             int i = input.position(row);
-            result[i] = accepts(Long.compare(a[i], b[i]));
+            result[i] = (accepted >> (a[i] >= b[i] ? 1 : 0) >> (a[i] > b[i] ? 1 : 0) & 1) != 0;
         }
     }
 

@@ -5,11 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.ResultSize;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Representation;
 
 /** An expression compiled for evaluation over batches. Immutable and thread-safe. */
@@ -54,8 +56,11 @@ public abstract class CompiledExpr {
         int count = 0;
         for (int row = 0; row < input.size(); row++) {
             int position = input.position(row);
-            if (values[position] && (nulls == null || !nulls[position])) {
-                selection[count++] = position;
+            // Avoids a branch, which would often be mispredicted.
+            selection[count] = position;
+            count += values[position] ? 1 : 0;
+            if (nulls != null && nulls[position] && values[position]) {
+                count--;
             }
         }
         return count;
@@ -103,12 +108,16 @@ public abstract class CompiledExpr {
     private static boolean allocatesLargeValue(Expr node) {
         boolean computed = node instanceof CastExpr cast
                 ? !Casts.isIdentity(cast.operand().type(), cast.type())
-                : node instanceof Subquery
+                : node instanceof CompositeExpr
                         || (node instanceof Call call && call.function() instanceof FunctionDefinition);
         return computed && node.type().width() == 0;
     }
     /** Stores a computed value and accounts for its memory. */
     final void store(ColumnVector result, int position, @Nullable Object value, EvaluationContext context) {
+        if (value instanceof List || value instanceof Json) {
+            // The elements may be shared, but formatting or encoding the value copies each of them.
+            ResultSize.checkHeapBytes(source.type().heapBytes(value));
+        }
         result.set(position, value);
         if (value != null && result instanceof ObjectVector) {
             context.onComputed(source.type(), value);

@@ -31,12 +31,7 @@ final class RowWiseEvaluator extends CompiledExpr {
         Batch values = input.withColumns(vectors);
         ColumnVector result = ColumnVector.of(representation(), input.positions());
         for (int row = 0; row < input.size(); row++) {
-            Object value = function.apply(values.row(row), context);
-            if (source() instanceof Subquery) {
-                store(result, input.position(row), value, context);
-            } else {
-                result.set(input.position(row), value);
-            }
+            store(result, input.position(row), function.apply(values.row(row), context), context);
         }
         return result;
     }

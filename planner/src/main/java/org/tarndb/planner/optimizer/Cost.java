@@ -20,10 +20,18 @@ final class Cost {
     /** The cost of one comparison in a sort. */
     static final double COMPARE = 0.3;
 
+    private static final double CACHED_ROWS = 16_000;
+    private static final double MAX_RANDOM_ACCESS = 5;
+
     private Cost() {}
 
     static double sort(double rows) {
         return COMPARE * rows * log2(rows) + rows;
+    }
+
+    /** Returns the factor by which cache misses raise the cost of a seek or a fetch in a large table. */
+    static double randomAccess(double tableRows) {
+        return Math.min(MAX_RANDOM_ACCESS, log2(tableRows / CACHED_ROWS));
     }
 
     /** Returns the cost of a top-N sort, in which most rows need only one comparison with the top of the heap. */

@@ -140,7 +140,12 @@ final class ScanPlanner {
         if (index == null && access.isUniqueLookup()) {
             Plan lookup = access.plan(
                     request.columns, false, filter(request, access.residual()), Math.min(1, request.resultRows));
-            paths.add(new Path(new Candidate(request.source.applyAsOf(lookup), Cost.SEEK, true), Integer.MAX_VALUE));
+            paths.add(new Path(
+                    new Candidate(
+                            request.source.applyAsOf(lookup),
+                            Cost.SEEK * Cost.randomAccess(statistics.rows(request.table)),
+                            true),
+                    Integer.MAX_VALUE));
             return;
         }
         ScanDirection order = ScanDirection.of(request.table, index, access.bounds(), request.order, request.terms);
@@ -177,8 +182,9 @@ final class ScanPlanner {
         Plan plan = index == null || fetches
                 ? access.plan(request.columns, descending, filter, result)
                 : IndexOnlyScan.of(request.table, index, used, access.keyBounds(), descending, filter, result);
-        double perRow = 1 + (fetches ? Cost.FETCH : 0) + (filter == null ? 0 : Cost.EVALUATE);
-        double cost = seeks(bounds) * Cost.SEEK + read * perRow;
+        double random = Cost.randomAccess(statistics.rows(request.table));
+        double perRow = 1 + (fetches ? Cost.FETCH * random : 0) + (filter == null ? 0 : Cost.EVALUATE);
+        double cost = seeks(bounds) * Cost.SEEK * random + read * perRow;
         return new Candidate(request.source.applyAsOf(plan), cost, ordered);
     }
 

@@ -17,7 +17,6 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.IndexBuildListener;
-import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -308,7 +307,7 @@ public final class DefaultSession implements Session {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
             }
-            if (result == null || result.rows() == null || result.rows() instanceof ListRows) {
+            if (result == null || result.rows() == null || result.rows() instanceof ScrollableRows) {
                 pin.close();
             }
             if (result == null || result.rows() == null) {
@@ -316,7 +315,7 @@ public final class DefaultSession implements Session {
             }
         }
         Rows rows = result.rows();
-        if (rows != null && pin != Pin.NONE && !(rows instanceof ListRows)) {
+        if (rows != null && pin != Pin.NONE && !(rows instanceof ScrollableRows)) {
             rows = new RowsWithCleanup(rows, pin::close, true);
             result = Result.ofRows(rows);
         }

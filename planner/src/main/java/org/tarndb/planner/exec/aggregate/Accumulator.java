@@ -30,7 +30,7 @@ public abstract class Accumulator {
         return true;
     }
 
-    /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. */
+    /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. Common accumulators repeat this loop so that the JIT compiler can inline their {@link #add}. */
     void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
         for (int row = 0; row < rows.size(); row++) {
             int position = rows.position(row);

@@ -210,6 +210,14 @@ public final class Accumulators {
             }
         }
 
+        @Override
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                add(arguments, position, groups[position]);
+            }
+        }
+
         private void combine(int group, long value) {
             values[group] = present[group] ? operator.applyAsLong(values[group], value) : value;
             present[group] = true;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -53,6 +54,9 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
 
     /** Converts a value of type {@code from} to the equal value of the key part's type. Returns null if none exists. */
     static @Nullable Object equal(SqlType part, SqlType from, Object value) {
+        if (part.kind().isInteger() && Casts.isIdentity(from, part)) {
+            return value;
+        }
         Bound lower = lower(part, from, value, true);
         Bound upper = upper(part, from, value, true);
         if (lower.kind() != Bound.Kind.LIMITED || upper.kind() != Bound.Kind.LIMITED) {

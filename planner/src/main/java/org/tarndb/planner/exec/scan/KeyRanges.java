@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.tree.KeyRange;
 
 /** The conversion of {@link KeyBounds} to sorted, disjoint ranges of encoded keys. */
@@ -80,30 +80,23 @@ public final class KeyRanges {
 
     /** Returns an encoded key prefix for every combination of the point values. */
     private List<byte[]> prefixes(KeyBounds bounds) {
-        int count = bounds.points().size();
-        List<@Nullable Object[]> combinations = new ArrayList<>();
-        combinations.add(new @Nullable Object[count]);
-        for (int i = 0; i < count; i++) {
-            List<@Nullable Object[]> extended = new ArrayList<>();
-            List<@Nullable Object> values = new ArrayList<>();
+        List<byte[]> prefixes = List.of(new byte[0]);
+        KeyWriter writer = new KeyWriter();
+        for (int i = 0; i < bounds.points().size(); i++) {
+            KeyPart part = codec.part(i);
+            List<byte[]> extended = new ArrayList<>();
             for (KeyBounds.Point point : bounds.points().get(i)) {
-                values.addAll(point.keys(codec.part(i).type(), context));
-            }
-            if (!codec.part(i).nullable()) {
-                values.removeIf(Objects::isNull);
-            }
-            for (Object value : values) {
-                for (@Nullable Object[] combination : combinations) {
-                    @Nullable Object[] longer = combination.clone();
-                    longer[i] = value;
-                    extended.add(longer);
+                for (Object value : point.keys(part.type(), context)) {
+                    if (value != null || part.nullable()) {
+                        writer.reset();
+                        writer.putValue(part, value);
+                        prefixes.forEach(prefix -> extended.add(concat(prefix, writer.toBytes())));
+                    }
                 }
             }
-            combinations = extended;
+            prefixes = extended;
         }
-        return combinations.stream()
-                .map(prefix -> codec.encodePrefix(prefix, count))
-                .toList();
+        return prefixes;
     }
 
     private void addInterval(
@@ -141,7 +134,9 @@ public final class KeyRanges {
     }
 
     private static byte[] encode(KeyPart part, Object value) {
-        return KeyCodec.of(List.of(part), List.of(0)).encode(value);
+        KeyWriter writer = new KeyWriter();
+        writer.putValue(part, value);
+        return writer.toBytes();
     }
 
     private static byte[] append(byte[] prefix, byte last) {

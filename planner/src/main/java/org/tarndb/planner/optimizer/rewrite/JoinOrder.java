@@ -2,7 +2,9 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
@@ -101,14 +103,21 @@ public final class JoinOrder {
             for (int i = 0; i < inputs.size(); i++) {
                 Arrays.fill(inputOfField, offsets[i], offsets[i + 1], i);
             }
-            conjuncts.forEach(conjunct -> edges.add(edge(conjunct)));
+            Map<Long, List<RexNode>> byInputs = new LinkedHashMap<>();
+            conjuncts.forEach(conjunct -> byInputs.computeIfAbsent(inputsOf(conjunct), set -> new ArrayList<>())
+                    .add(conjunct));
+            byInputs.forEach((set, group) -> edges.add(edge(RexUtil.composeConjunction(Rexes.BUILDER, group), set)));
         }
 
-        private Edge edge(RexNode condition) {
+        private long inputsOf(RexNode condition) {
             long set = 0;
             for (int field : Rexes.inputFields(List.of(condition))) {
                 set |= 1L << inputOfField[field];
             }
+            return set;
+        }
+
+        private Edge edge(RexNode condition, long set) {
             if (Long.bitCount(set) != 2) {
                 return new Edge(condition, set, DEFAULT_SELECTIVITY);
             }

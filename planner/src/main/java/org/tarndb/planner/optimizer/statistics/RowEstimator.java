@@ -4,7 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.function.ToDoubleFunction;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -26,6 +25,7 @@ import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.SnapshotRelation;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.storage.catalog.TableDef;
 
 /** Cardinality estimation for relational nodes. Each instance serves one statement and is not thread-safe. */
 public final class RowEstimator {
@@ -121,12 +121,7 @@ public final class RowEstimator {
 
     /** Estimates the fraction of row pairs that satisfy a join condition. */
     public double joinSelectivity(RelNode left, RelNode right, RexNode condition) {
-        int fields = left.getRowType().getFieldCount();
-        double result = 1;
-        for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
-            result *= selectivity.ofPair(left, right, fields, conjunct);
-        }
-        return result;
+        return selectivity.ofJoin(left, right, RelOptUtil.conjunctions(condition));
     }
 
     private double correlate(Correlate correlate) {
@@ -155,21 +150,12 @@ public final class RowEstimator {
         return distinct(rel, field, Math.max(1, rows(rel) * GROUPS_PER_ROW));
     }
 
-    /**
-     * Estimates the number of distinct values of a field, or returns {@code fallback} if no index provides statistics.
-     */
+    /** Estimates the number of distinct values of a field, or returns {@code fallback} if no index provides statistics. */
     double distinct(RelNode rel, int field, double fallback) {
-        double rows = Math.max(1, rows(rel));
-        OptionalDouble base = atOrigin(rel, field, scan -> {
-            CatalogTable table = scan.rel().getTable().unwrap(CatalogTable.class);
-            return table == null
-                    ? -1
-                    : statistics.distinctValues(table.table(), scan.term()).orElse(-1);
-        });
-        if (base.isPresent() && base.getAsDouble() > 0) {
-            return Math.min(base.getAsDouble(), rows);
-        }
-        return fallback;
+        Origin origin = origin(rel, field);
+        OptionalDouble base =
+                origin == null ? OptionalDouble.empty() : statistics.distinctValues(origin.table, origin.term);
+        return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
     /** Estimates the number of distinct values of an expression. See {@link #distinct(RelNode, int, double)}. */
@@ -177,52 +163,38 @@ public final class RowEstimator {
         if (expression instanceof RexInputRef field) {
             return distinct(rel, field.getIndex(), fallback);
         }
-        Origin expressionOrigin = expressionOrigin(rel, expression);
-        CatalogTable table = expressionOrigin == null
-                ? null
-                : expressionOrigin.rel.getTable().unwrap(CatalogTable.class);
-        return expressionOrigin == null || table == null
+        Origin origin = expressionOrigin(rel, expression);
+        return origin == null
                 ? fallback
-                : statistics
-                        .distinctValues(table.table(), expressionOrigin.term)
-                        .orElse(fallback);
+                : statistics.distinctValues(origin.table, origin.term).orElse(fallback);
     }
 
     /** A column or indexed expression of a scanned table. */
-    record Origin(TableScan rel, int term) {}
+    record Origin(TableScan rel, TableDef table, int term) {}
 
-    /** Traces a field to its origin and applies a function to that. Returns empty if the field cannot be traced. */
-    OptionalDouble atOrigin(RelNode rel, int field, ToDoubleFunction<Origin> function) {
-        RelNode node = rel;
-        int index = field;
-        while (true) {
-            if (node instanceof TableScan scan) {
-                return OptionalDouble.of(function.applyAsDouble(new Origin(scan, index)));
-            }
-            if (node instanceof Filter || node instanceof Sort) {
-                node = node.getInput(0);
-            } else if (node instanceof Project project
-                    && project.getProjects().get(index) instanceof RexInputRef input) {
-                index = input.getIndex();
-                node = project.getInput();
-            } else if (node instanceof Project project) {
-                Origin expressionOrigin = expressionOrigin(
-                        project.getInput(), project.getProjects().get(index));
-                return expressionOrigin == null
-                        ? OptionalDouble.empty()
-                        : OptionalDouble.of(function.applyAsDouble(expressionOrigin));
-            } else if (node instanceof Join || node instanceof Correlate) {
-                int left = node.getInput(0).getRowType().getFieldCount();
-                boolean right = index >= left;
-                node = node.getInput(right ? 1 : 0);
-                index = right ? index - left : index;
-            } else if (node instanceof Aggregate aggregate && index < aggregate.getGroupCount()) {
-                index = aggregate.getGroupSet().nth(index);
-                node = aggregate.getInput();
-            } else {
-                return OptionalDouble.empty();
-            }
+    /** Traces a field to the table that it comes from. Returns null if there is none. */
+    @Nullable
+    Origin origin(RelNode rel, int field) {
+        if (rel instanceof TableScan scan) {
+            CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            return table == null ? null : new Origin(scan, table.table(), field);
         }
+        if (rel instanceof Filter || rel instanceof Sort) {
+            return origin(rel.getInput(0), field);
+        }
+        if (rel instanceof Project project) {
+            RexNode expression = project.getProjects().get(field);
+            return expression instanceof RexInputRef input
+                    ? origin(project.getInput(), input.getIndex())
+                    : expressionOrigin(project.getInput(), expression);
+        }
+        if (rel instanceof Join || rel instanceof Correlate) {
+            int left = rel.getInput(0).getRowType().getFieldCount();
+            return field < left ? origin(rel.getInput(0), field) : origin(rel.getInput(1), field - left);
+        }
+        return rel instanceof Aggregate aggregate && field < aggregate.getGroupCount()
+                ? origin(aggregate.getInput(), aggregate.getGroupSet().nth(field))
+                : null;
     }
 
     /** Matches an expression over a possibly filtered scan to an indexed expression. Returns null if there is none. */
@@ -238,6 +210,6 @@ public final class RowEstimator {
             return null;
         }
         int term = statistics.terms(table.table()).term(Rexes.toExpr(expression));
-        return term == TableTerms.NONE ? null : new Origin((TableScan) node, term);
+        return term == TableTerms.NONE ? null : new Origin((TableScan) node, table.table(), term);
     }
 }

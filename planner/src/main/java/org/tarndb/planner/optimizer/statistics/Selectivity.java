@@ -1,6 +1,8 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexCall;
@@ -131,27 +133,68 @@ final class Selectivity {
         return 1 / distinct;
     }
 
-    /** Estimates the selectivity of a join conjunct over the left fields followed by the right fields. */
-    double ofPair(RelNode left, RelNode right, int leftFields, RexNode condition) {
-        if (condition.getKind() == SqlKind.EQUALS
-                && ((RexCall) condition).getOperands().get(0) instanceof RexInputRef a
-                && ((RexCall) condition).getOperands().get(1) instanceof RexInputRef b) {
-            return 1 / Math.max(distinct(left, right, leftFields, a), distinct(left, right, leftFields, b));
+    /** Estimates the selectivity of join conjuncts over the left fields followed by the right fields. */
+    double ofJoin(RelNode left, RelNode right, List<RexNode> conjuncts) {
+        int leftFields = left.getRowType().getFieldCount();
+        Map<List<RelNode>, Double> keyValues = new LinkedHashMap<>();
+        double result = 1;
+        for (RexNode conjunct : conjuncts) {
+            if (conjunct.getKind() == SqlKind.EQUALS
+                    && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
+                    && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
+                    && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)) {
+                JoinColumn first = new JoinColumn(left, Math.min(a.getIndex(), b.getIndex()));
+                JoinColumn second = new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields);
+                // Several equalities between two tables usually form one foreign key, so they are not independent.
+                double referencedRows = Math.min(estimator.rows(first.source()), estimator.rows(second.source()));
+                keyValues.merge(
+                        List.of(first.source(), second.source()),
+                        distinctKeys(first, second),
+                        (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
+            } else {
+                result *= switch (conjunct.getKind()) {
+                    case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
+                    case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
+                    default -> UNKNOWN;
+                };
+            }
         }
-        if (condition.isAlwaysTrue()) {
-            return 1;
-        }
-        return switch (condition.getKind()) {
-            case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
-            case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
-
-            default -> UNKNOWN;
-        };
+        return result / keyValues.values().stream().reduce(1.0, (x, y) -> x * y);
+    }
+    /** Estimates the number of values that two joined columns take before any filter. A column without an index is assumed to reference one that has an index. */
+    private static double distinctKeys(JoinColumn a, JoinColumn b) {
+        double indexed = Math.max(a.indexedValues(), b.indexedValues());
+        return indexed > 0 ? indexed : Math.max(a.sampledValues(), b.sampledValues());
     }
 
-    private double distinct(RelNode left, RelNode right, int leftFields, RexInputRef field) {
-        return field.getIndex() < leftFields
-                ? estimator.distinct(left, field.getIndex())
-                : estimator.distinct(right, field.getIndex() - leftFields);
+    private final class JoinColumn {
+        private final RelNode rel;
+        private final int field;
+        private final RowEstimator.@Nullable Origin origin;
+
+        JoinColumn(RelNode rel, int field) {
+            this.rel = rel;
+            this.field = field;
+            this.origin = estimator.origin(rel, field);
+        }
+
+        RelNode source() {
+            return origin == null ? rel : origin.rel();
+        }
+        /** Returns the number of distinct values according to an index, or 0 if there is none. */
+        double indexedValues() {
+            return origin == null
+                    ? 0
+                    : statistics.distinctValues(origin.table(), origin.term()).orElse(0);
+        }
+
+        double sampledValues() {
+            double fallback = estimator.distinct(rel, field);
+            return origin == null
+                    ? fallback
+                    : statistics
+                            .sampleDistinctValues(origin.table(), origin.term())
+                            .orElse(fallback);
+        }
     }
 }

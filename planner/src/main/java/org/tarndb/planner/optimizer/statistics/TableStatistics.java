@@ -3,6 +3,8 @@ package org.tarndb.planner.optimizer.statistics;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +27,15 @@ import org.tarndb.txn.view.TableView;
  */
 public final class TableStatistics {
     private static final int SAMPLES = 9;
+    private static final int ROWS_PER_SAMPLE = 32;
 
     private final ReadView current;
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, Double> counts = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
+
+    private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
 
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
@@ -89,6 +94,44 @@ public final class TableStatistics {
             }
         }
         return OptionalDouble.empty();
+    }
+
+    /** Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes ("Estimating the Number of Classes in a Finite Population", JASA 1998). Returns empty under SERIALIZABLE, where the reads would cause conflicts. */
+    OptionalDouble sampleDistinctValues(TableDef table, int column) {
+        if (column >= table.columns().size() || current.tracksReads()) {
+            return OptionalDouble.empty();
+        }
+        return OptionalDouble.of(sampledValues.computeIfAbsent(Map.entry(table, column), unused -> {
+            Collection<Integer> frequencies = sampleFrequencies(table, column);
+            double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
+            double singletons = Collections.frequency(frequencies, 1);
+            return sampled == 0
+                    ? 1
+                    : sampled
+                            * frequencies.size()
+                            / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
+        }));
+    }
+    /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
+    private Collection<Integer> sampleFrequencies(TableDef table, int column) {
+        byte[] first = firstKey(table, null, KeyRange.all(), false);
+        byte[] last = firstKey(table, null, KeyRange.all(), true);
+        List<byte[]> starts = first == null || last == null ? List.of() : sampleKeys(first, last);
+        Map<Integer, Integer> frequencies = new HashMap<>();
+        for (int i = 0; i < starts.size(); i++) {
+            RowCursor cursor = view(table)
+                    .scan(
+                            new KeyRange(starts.get(i), true, i + 1 < starts.size() ? starts.get(i + 1) : null, false),
+                            false);
+            for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
+                Object value = table.layout().get(cursor.row(), column);
+                if (value != null) {
+                    frequencies.merge(
+                            table.columns().get(column).type().hashKey(value).hashCode(), 1, Integer::sum);
+                }
+            }
+        }
+        return frequencies.values();
     }
 
     /**
