@@ -372,6 +372,7 @@ public final class RowWriter {
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
     public TableDef lockTable(TableDef table) {
         statement.lockForWriting(table.id());
+        statement.awaitUniqueIndexes(table.id());
         transaction.beforeRowChange();
         return statement.tableForRowsOf(table);
     }

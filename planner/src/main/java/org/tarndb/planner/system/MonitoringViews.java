@@ -29,6 +29,7 @@ import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.indexbuild.NodeProgress;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.snapshot.PublicationStatus;
 import org.tarndb.txn.snapshot.RunStatus;
@@ -55,7 +56,15 @@ final class MonitoringViews {
     }
 
     List<VirtualTable> all() {
-        return List.of(indexBuilds(), publications(), publicationRuns(), transactions(), locks(), metrics(), limbo());
+        return List.of(
+                indexBuilds(),
+                indexBuildNodes(),
+                publications(),
+                publicationRuns(),
+                transactions(),
+                locks(),
+                metrics(),
+                limbo());
     }
 
     private VirtualTable transactions() {
@@ -235,6 +244,43 @@ final class MonitoringViews {
             }
             return rows;
         });
+    }
+
+    /** Creates the view of each node's progress with the builds that this node knows. */
+    private VirtualTable indexBuildNodes() {
+        List<Column> columns = List.of(
+                bigint("id"),
+                text("index_name"),
+                text("node"),
+                text("phase"),
+                bigint("rows_done"),
+                bigint("rows_total"),
+                text("is_built"));
+        return new VirtualTable("tarn_index_build_nodes", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                List<NodeProgress> nodes = database.builds().nodeProgress();
+                for (BuildStatus build : database.builds().statuses()) {
+                    if (InformationSchema.authorizer(context).owns(ObjectAddress.table(build.tableId()))) {
+                        nodes.stream()
+                                .filter(node -> node.indexId() == build.indexId())
+                                .forEach(node -> rows.add(nodeRow(build, node)));
+                    }
+                }
+            }
+            return rows;
+        });
+    }
+
+    private static @Nullable Object[] nodeRow(BuildStatus build, NodeProgress node) {
+        return row(
+                node.indexId(),
+                build.indexName(),
+                node.node().isEmpty() ? null : node.node(),
+                displayName(node.phase()),
+                node.rowsDone(),
+                node.rowsTotal(),
+                yesNo(node.built()));
     }
 
     private static @Nullable Object[] indexBuildRow(BuildStatus status) {

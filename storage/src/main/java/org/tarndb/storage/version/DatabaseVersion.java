@@ -4,6 +4,9 @@ import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.TableDef;
 
 /** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {
@@ -11,7 +14,7 @@ public final class DatabaseVersion {
     private static final long UNASSIGNED = -1;
 
     private final long csn;
-    private final Catalog catalog;
+    private final Catalogs catalog;
     private final long[] tableIds;
     private final TableVersion[] tables;
     /** The CSN of the last row change in each table. */
@@ -21,7 +24,7 @@ public final class DatabaseVersion {
 
     private DatabaseVersion(
             long csn,
-            Catalog catalog,
+            Catalogs catalog,
             Map<Long, SequencePosition> positions,
             long[] tableIds,
             TableVersion[] tables,
@@ -36,7 +39,8 @@ public final class DatabaseVersion {
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(0, Catalog.empty(), Map.of(), new long[0], new TableVersion[0], new long[0]);
+        return new DatabaseVersion(
+                0, new Catalogs(Catalog.empty()), Map.of(), new long[0], new TableVersion[0], new long[0]);
     }
 
     /** Returns this version's position in the commit order. */
@@ -45,7 +49,50 @@ public final class DatabaseVersion {
     }
 
     public Catalog catalog() {
-        return catalog;
+        return catalog.declared;
+    }
+
+    /**
+     * Returns the catalog for planning queries. An active index that this node has not finished building appears in it
+     * as being built. It is the same object as {@link #catalog} if there is no such index.
+     */
+    public Catalog usableCatalog() {
+        Catalog usable = catalog.usable;
+        return usable != null ? usable : catalog.computeUsable(this);
+    }
+
+    /** Returns whether an active index is incomplete, which happens only on a node that lags behind its cluster. */
+    public boolean hasIncompleteIndexes() {
+        return usableCatalog() != catalog();
+    }
+
+    /** The catalog and its usable form, shared by the versions in which the same indexes are complete. */
+    private static final class Catalogs {
+        private final Catalog declared;
+        private volatile @Nullable Catalog usable;
+
+        Catalogs(Catalog declared) {
+            this.declared = declared;
+        }
+
+        synchronized Catalog computeUsable(DatabaseVersion version) {
+            Catalog result = usable;
+            if (result != null) {
+                return result;
+            }
+            result = declared;
+            for (int i = 0; i < version.tables.length; i++) {
+                for (IndexVersion entries : version.tables[i].indexes()) {
+                    TableDef table = entries.isComplete() ? null : declared.table(version.tableIds[i]);
+                    IndexDef index = table == null ? null : table.index(entries.indexId());
+                    if (index != null && index.isActive()) {
+                        result = result.withIndex(index.withState(IndexState.BUILDING));
+                    }
+                }
+            }
+            usable = result;
+            return result;
+        }
     }
 
     /** Returns the table's data, or null if the table does not exist. */
@@ -94,7 +141,9 @@ public final class DatabaseVersion {
     }
 
     public DatabaseVersion withCatalog(Catalog changed) {
-        return changed == catalog ? this : new DatabaseVersion(csn, changed, positions, tableIds, tables, rowsCsns);
+        return changed == catalog()
+                ? this
+                : new DatabaseVersion(csn, new Catalogs(changed), positions, tableIds, tables, rowsCsns);
     }
 
     /** Returns the positions at which sequences resume after recovery, by counter ID. Unused counters are absent. */
@@ -117,7 +166,7 @@ public final class DatabaseVersion {
             changed[index] = table;
             return new DatabaseVersion(
                     csn,
-                    catalog,
+                    tables[index].hasSameCursors(table) ? catalog : new Catalogs(catalog()),
                     positions,
                     tableIds,
                     changed,
@@ -136,7 +185,7 @@ public final class DatabaseVersion {
         csns[insertion] = UNASSIGNED;
         System.arraycopy(tableIds, insertion, ids, insertion + 1, tableIds.length - insertion);
         System.arraycopy(tables, insertion, changed, insertion + 1, tables.length - insertion);
-        return new DatabaseVersion(csn, catalog, positions, ids, changed, csns);
+        return new DatabaseVersion(csn, new Catalogs(catalog()), positions, ids, changed, csns);
     }
 
     private long[] markRowsChanged(int index) {

@@ -61,6 +61,16 @@ public final class TableVersion {
         return new TableVersion(rows, changed);
     }
 
+    /** Returns whether another version has the same indexes with the same build cursors. */
+    public boolean hasSameCursors(TableVersion other) {
+        boolean same = indexes.length == other.indexes.length;
+        for (int i = 0; same && i < indexes.length; i++) {
+            same = indexes[i].indexId() == other.indexes[i].indexId()
+                    && indexes[i].cursor() == other.indexes[i].cursor();
+        }
+        return same;
+    }
+
     public TableVersion withoutIndex(long indexId) {
         return new TableVersion(
                 rows,

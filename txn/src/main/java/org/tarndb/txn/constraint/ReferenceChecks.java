@@ -28,6 +28,7 @@ final class ReferenceChecks {
 
     ReferenceChecks(RunningStatement statement) {
         this.statement = statement;
+        statement.awaitForeignKeyIndexes();
     }
 
     /**

@@ -21,7 +21,7 @@ import org.tarndb.txn.index.RowGate;
  * <p>The CPU limit applies while this process saturates the processors and the database is in use. The build then
  * alternates between working and sleeping. Sharing the CPU with other processes is left to the operating system.
  *
- * <p>Any thread may read or change the settings and the pause flag. Only the build thread may call the other methods.
+ * <p>Any thread may read or change the settings and the pause flag, and call {@link #wake}. Only the build thread may call the other methods.
  */
 class BuildPacer implements RowGate {
     /** The longest scan of one step, which bounds how long the step retains an old version. */
@@ -32,6 +32,9 @@ class BuildPacer implements RowGate {
     static final long MAX_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     /** The fraction of all processors that one build may use when they are saturated. */
     private static final double CPU_SHARE = 0.15;
+
+    /** The minimum ratio of a step's scan time to its other work, which grows with the index. */
+    private static final int SCAN_TIME_RATIO = 4;
 
     private static final double SATURATED_LOAD = 0.9;
     private static final int MAX_BATCHES_PER_SECOND = 20;
@@ -50,6 +53,8 @@ class BuildPacer implements RowGate {
     private long rowsBefore;
     private long rowsTotal;
     private long scanStartNanos;
+    private long scanEndNanos;
+    private long scanLimitNanos = MAX_SCAN_NANOS;
 
     // Rate limit. The end times of the last n batches form a ring buffer.
     private long activeLimit;
@@ -70,6 +75,7 @@ class BuildPacer implements RowGate {
         this.cancellation = cancellation;
         this.workStartNanos = env.clock().nanoTime();
         this.batchStartNanos = workStartNanos - NANOS_PER_SECOND; // The first batch is due immediately.
+        this.scanEndNanos = workStartNanos;
         this.lastSeenCsn = pipeline.tip().csn();
     }
 
@@ -101,6 +107,7 @@ class BuildPacer implements RowGate {
         while (paused) {
             await(BuildWait.Reason.RESUME, Waits.NO_DEADLINE, () -> !paused);
             progress.resetRate();
+            scanEndNanos = env.clock().nanoTime();
             cancellation.throwIfCancelled();
         }
     }
@@ -151,8 +158,8 @@ class BuildPacer implements RowGate {
     public long admit(long rowsRead) {
         check();
         long now = env.clock().nanoTime();
-        progress.setRows(rowsBefore + rowsRead, rowsTotal, now);
-        boolean expired = rowsRead > 0 && now - scanStartNanos >= MAX_SCAN_NANOS;
+        setRows(rowsRead, now);
+        boolean expired = rowsRead > 0 && now - scanStartNanos >= scanLimitNanos;
         if (!expired && (rowsLeftInBatch == 0 || isLimitChanged())) {
             endBatch();
             rowsLeftInBatch = awaitBatch();
@@ -168,7 +175,28 @@ class BuildPacer implements RowGate {
 
     /** Reports the scan's final row count, including the rows read since the last call to {@link #admit}. */
     void endScan(long rowsRead) {
-        progress.setRows(rowsBefore + rowsRead, rowsTotal, env.clock().nanoTime());
+        scanEndNanos = env.clock().nanoTime();
+        setRows(rowsRead, scanEndNanos);
+    }
+
+    private void setRows(long rowsRead, long nowNanos) {
+        progress.setRows(Math.min(rowsBefore + rowsRead, rowsTotal), rowsTotal, nowNanos);
+    }
+
+    /** Ends the next scan after the specified time, or later if finishing the previous step was expensive. */
+    void limitScan(long nanos) {
+        long overheadNanos = env.clock().nanoTime() - scanEndNanos;
+        scanLimitNanos = Math.min(MAX_SCAN_NANOS, Math.max(nanos, SCAN_TIME_RATIO * overheadNanos));
+    }
+
+    /** Sleeps until the time has passed or {@link #wake} is called. Throws if the build is canceled. */
+    void idle(BuildWait.Reason reason, long nanos) {
+        await(reason, env.clock().deadlineAfter(nanos), () -> false);
+        cancellation.throwIfCancelled();
+    }
+
+    void wake() {
+        wakeup.set();
     }
 
     @Override

@@ -18,6 +18,7 @@ final class BuildProgress {
     private volatile int rounds;
     private volatile int latchSharePercent;
     private volatile long spilledBytes;
+    private volatile boolean built;
     private volatile @Nullable Runnable listener;
 
     /**
@@ -32,6 +33,15 @@ final class BuildProgress {
         if (callback != null) {
             callback.run();
         }
+    }
+
+    /** Returns whether the local entries are complete, confirmed and as durable as the engine requires. */
+    boolean isBuilt() {
+        return built;
+    }
+
+    void setBuilt(boolean isBuilt) {
+        built = isBuilt;
     }
 
     BuildPhase phase() {

@@ -26,6 +26,14 @@ public record BuildWait(Reason reason, long csn) {
         /** The build is paused. */
         RESUME,
         /** The scan has reached {@code max_rows_per_second}. */
-        RATE_LIMIT
+        RATE_LIMIT,
+        /** The entries are being made durable. */
+        CHECKPOINT,
+        /** This node's copy is complete, but a majority of the nodes is still building. */
+        QUORUM,
+        /** This node has done its part and waits for the leader's decision. */
+        LEADER,
+        /** The build failed on this node only, and will be attempted again. */
+        RETRY
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.indexbuild;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.env.Env;
@@ -7,15 +8,29 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.recovery.Checkpointer;
 
 /**
  * The body of a build's background thread. It runs the build's steps, waits for commits, retries work that was rolled
  * back, and cleans up after a failure.
+ *
+ * <p>In a cluster, every node runs a worker for its own copy of the index. The worker continues across changes of
+ * role, and only the leader's worker activates or removes the index.
  */
 final class BuildWorker implements Runnable {
+    private static final System.Logger LOGGER = System.getLogger(BuildWorker.class.getName());
+    /** The scan time after which a build saves its progress. */
+    private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The same for a memory table, which a checkpoint must write in full. */
+    private static final long MEMORY_SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final BuildContext context;
     private final CommitPipeline pipeline;
     private final Env env;
     private final IndexBuild build;
@@ -28,34 +43,28 @@ final class BuildWorker implements Runnable {
     private final Cancellation shutdown;
     /** Canceled when the database closes or the build is canceled. */
     private final Cancellation stop;
-    /** The most recently prepared activation commit. */
-    private @Nullable PendingCommit activation;
 
-    BuildWorker(
-            CommitPipeline pipeline,
-            Env env,
-            IndexBuild build,
-            BuildOptions options,
-            SortSpace sortSpace,
-            Cancellation shutdown) {
-        this.pipeline = pipeline;
-        this.env = env;
+    BuildWorker(BuildContext context, IndexBuild build, Cancellation shutdown) {
+        this.context = context;
+        this.pipeline = context.pipeline();
+        this.env = context.env();
         this.build = build;
         this.progress = build.progress();
         this.shutdown = shutdown;
         BuildPacer pacer = build.pacer();
         this.stop = pacer.cancellation();
         ForeignKeyValidator.Target foreignKey = build.foreignKey();
-        this.builder = new IndexBuilder(pipeline, build.index(), progress, options, sortSpace, env.clock(), pacer);
-        this.foreignKeyValidator = foreignKey == null ? null : new ForeignKeyValidator(pipeline, foreignKey, pacer);
+        this.builder = new IndexBuilder(
+                pipeline, build.index(), progress, context.options(), context.sorts(), env.clock(), pacer);
+        this.foreignKeyValidator = foreignKey == null
+                ? null
+                : new ForeignKeyValidator(pipeline, context.sorts().stores(), foreignKey, pacer);
     }
 
     @Override
     public void run() {
         try (Cancellation.Registration registration = stop.follow(build.cancellation())) {
-            buildIndex();
-            ForeignKeyValidator validator = foreignKeyValidator;
-            while (validator != null && !validate(validator)) {
+            while (!attempt()) {
                 stop.throwIfCancelled();
             }
 
@@ -67,10 +76,40 @@ final class BuildWorker implements Runnable {
         }
     }
 
+    /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
+    private boolean attempt() {
+        ForeignKeyValidator validator = foreignKeyValidator;
+        try {
+            buildIndex();
+            while (validator != null && !validate(validator)) {
+                stop.throwIfCancelled();
+            }
+            return true;
+        } catch (TarnException e) {
+            if (!pipeline.isReplicated() || stop.isCancelled() || !build.existsIn(pipeline.confirmed())) {
+                throw e;
+            }
+            if (e.code() == ErrorCode.READ_ONLY_TRANSACTION) {
+                build.pacer().idle(BuildWait.Reason.LEADER, POLL_NANOS);
+            } else if (pipeline.isLeader() && !build.isActiveIn(pipeline.confirmed())) {
+                throw e;
+            } else {
+                LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local build of " + build.describe(), e);
+                build.retryAfter(e, RETRY_NANOS);
+            }
+            return false;
+        } finally {
+            if (validator != null) {
+                validator.reset();
+            }
+        }
+    }
+
     private void buildIndex() {
         ForeignKeyValidator.Target foreignKey = build.foreignKey();
         ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(pipeline.confirmed());
-        if (key != null && key.isEnforced()) {
+        BuildState state = BuildState.find(pipeline.confirmed(), build.index());
+        if (key != null && key.isEnforced() && (state == null || state.index().isComplete())) {
             return; // The supporting index is already complete.
         }
         progress.setPhase(BuildPhase.SCANNING);
@@ -86,6 +125,16 @@ final class BuildWorker implements Runnable {
         }
         build.pacer().awaitResume();
         progress.setPhase(BuildPhase.VALIDATING);
+        DatabaseVersion confirmed = pipeline.confirmed();
+        if (build.isActiveIn(confirmed)) {
+            return true;
+        }
+        if (pipeline.isReplicated() && (!pipeline.isLeader() || confirmed.hasIncompleteIndexes())) {
+            validator.reset();
+            buildIndex(); // Installing another node's checkpoint can move the cursor back.
+            build.pacer().idle(BuildWait.Reason.LEADER, POLL_NANOS);
+            return false;
+        }
         StepOutcome outcome = validator.validate();
         while (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(BuildPhase.ACTIVATING);
@@ -110,9 +159,21 @@ final class BuildWorker implements Runnable {
     /** Runs a step, or activates the index if it is complete. Returns true once the activation is confirmed. */
     private boolean advance() {
         build.pacer().awaitResume();
-        StepOutcome outcome = builder.step();
+        StepOutcome outcome = step();
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(BuildPhase.ACTIVATING);
+            if (!finalizeEntries()) {
+                return false;
+            }
+            if (pipeline.isReplicated()) {
+                BuildState state = BuildState.find(pipeline.confirmed(), build.index());
+                if (state != null && state.isActive()) {
+                    return true;
+                }
+                if (!awaitQuorum()) {
+                    return false;
+                }
+            }
             outcome = builder.activate();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 return awaitActivation(prepared.commit());
@@ -133,9 +194,79 @@ final class BuildWorker implements Runnable {
         return false;
     }
 
+    /** Runs a step and, unless it is the last, has a checkpoint store it so that a restart continues from there. */
+    private StepOutcome step() {
+        Checkpointer checkpointer = context.checkpointer();
+        BuildState before = BuildState.find(pipeline.tip(), build.index());
+        if (before != null && !before.index().isComplete()) {
+            progress.setBuilt(false);
+        }
+        if (checkpointer == null || before == null) {
+            return builder.step();
+        }
+        build.pacer()
+                .limitScan(context.sorts().stores().space(before.table()).isOnDisk() ? SAVE_NANOS : MEMORY_SAVE_NANOS);
+        StepOutcome outcome = builder.step();
+        if (outcome instanceof StepOutcome.Prepared prepared
+                && !isCompleteIn(prepared.commit().version())) {
+            await(BuildWait.Reason.CHECKPOINT, prepared.commit(), stop);
+            checkpointer.requestCheckpoint();
+        }
+        return outcome;
+    }
+
+    private boolean isCompleteIn(DatabaseVersion version) {
+        BuildState state = BuildState.find(version, build.index());
+        return state != null && state.index().isComplete();
+    }
+
+    /**
+     * Makes the entries durable if the table has runs. Recovery reads any other table in full, and can index it then.
+     *
+     * @return false if the last step was rolled back
+     */
+    private boolean finalizeEntries() {
+        BuildState state = BuildState.find(pipeline.tip(), build.index());
+        Checkpointer checkpointer = state != null && state.rows().hasRuns() ? context.checkpointer() : null;
+        if (!progress.isBuilt() && (checkpointer != null || pipeline.isReplicated())) {
+            awaitDecided(BuildWait.Reason.CHECKPOINT, pipeline.tip().csn());
+            if (!isCompleteIn(pipeline.confirmed())) {
+                return false;
+            }
+            if (checkpointer != null) {
+                checkpoint(checkpointer);
+            }
+        }
+        progress.setBuilt(true);
+        return true;
+    }
+
+    private void checkpoint(Checkpointer checkpointer) {
+        progress.startWait(BuildWait.Reason.CHECKPOINT, BuildWait.NO_CSN);
+        try {
+            checkpointer.checkpoint();
+        } finally {
+            progress.endWait();
+        }
+        stop.throwIfCancelled();
+    }
+
+    /** Returns true if this node leads and a majority has built the index. Otherwise waits briefly and returns false. */
+    private boolean awaitQuorum() {
+        long others = NodeProgress.of(context.peers()).stream()
+                .filter(node -> node.indexId() == build.index().id() && node.built())
+                .count();
+        boolean leader = pipeline.isLeader();
+        if (leader && others + 1 >= context.peers().majority()) {
+            return true;
+        }
+        build.pacer().idle(leader ? BuildWait.Reason.QUORUM : BuildWait.Reason.LEADER, POLL_NANOS);
+        return false;
+    }
+
     /** Waits for the activation commit. Returns false if it was rolled back and must be retried. */
     private boolean awaitActivation(PendingCommit commit) {
-        activation = commit;
+
         await(BuildWait.Reason.ACTIVATION, commit, stop);
         if (!commit.isConfirmed()) {
             pipeline.requireWritable();
@@ -184,10 +315,10 @@ final class BuildWorker implements Runnable {
         TarnException reason = shutdown.isCancelled() && canceled != null ? canceled : cause;
         boolean tooLate = false;
         try {
-            tooLate = !remove() || isReplaced();
+            tooLate = !remove() || build.isReplaced();
         } catch (RuntimeException | Error e) {
             reason.addSuppressed(e);
-            tooLate = isReplaced();
+            tooLate = build.isReplaced();
         } finally {
             if (tooLate) {
                 build.end(BuildPhase.DONE, null);
@@ -201,20 +332,20 @@ final class BuildWorker implements Runnable {
         return cause.code() == ErrorCode.INDEX_BUILD_CANCELED ? BuildPhase.CANCELED : BuildPhase.FAILED;
     }
 
-    /** Returns whether a {@code REINDEX} has already swapped in its entries, which cannot be undone. */
-    private boolean isReplaced() {
-        PendingCommit last = activation;
-        return build.index().isReplacement() && last != null && last.isConfirmed();
-    }
-
     /**
      * Removes the index or foreign key, retrying after a cascading rollback.
      *
-     * @return false if the index must stay because it is already public and a foreign key depends on it
+     * @return false if the index must stay because it is active, and a foreign key or another node depends on it
      */
     private boolean remove() {
         ForeignKeyValidator validator = foreignKeyValidator;
         while (true) {
+            if (pipeline.isReplicated() && build.isActiveIn(pipeline.confirmed())) {
+                return false;
+            }
+            if (pipeline.isReplicated() && !pipeline.isLeader()) {
+                return true; // Only the leader can remove it.
+            }
             StepOutcome outcome = validator == null ? builder.abort() : validator.abort();
             if (outcome instanceof StepOutcome.Prepared prepared) {
                 await(BuildWait.Reason.REMOVAL, prepared.commit(), shutdown);

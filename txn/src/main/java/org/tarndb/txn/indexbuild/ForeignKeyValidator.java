@@ -23,15 +23,20 @@ import org.tarndb.txn.ddl.CatalogChange;
  */
 final class ForeignKeyValidator {
     private final CommitPipeline pipeline;
+    private final StoreManager stores;
     private final Target target;
     private final BuildPacer pacer;
     private @Nullable ReferenceScan scan;
+    /** Keeps the files of the scanned version. */
+    private @Nullable Pin pin;
+
     private long rowsRead;
     private long rowsTotal;
     /** Whether the scan stopped at an orphan row that must be rechecked. */
     private boolean needsRecheck;
 
-    ForeignKeyValidator(CommitPipeline pipeline, Target target, BuildPacer pacer) {
+    ForeignKeyValidator(CommitPipeline pipeline, StoreManager stores, Target target, BuildPacer pacer) {
+        this.stores = stores;
         this.pipeline = pipeline;
         this.target = target;
         this.pacer = pacer;
@@ -39,6 +44,9 @@ final class ForeignKeyValidator {
 
     /** Releases the version being scanned. The next attempt starts over with the newest confirmed version. */
     void reset() {
+        if (pin != null) {
+            pin.close();
+        }
         scan = null;
         rowsRead = 0;
         needsRecheck = false;
@@ -51,6 +59,8 @@ final class ForeignKeyValidator {
         }
         ReferenceScan current = scan;
         if (current == null) {
+            reset();
+            pin = stores.pin();
             DatabaseVersion version = pipeline.confirmed();
             TableVersion table = version.table(target.tableId());
             rowsTotal = table == null ? 0 : table.rows().size();

@@ -2,6 +2,7 @@ package org.tarndb.txn.indexbuild;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
@@ -50,6 +52,10 @@ public final class IndexBuild {
     /** The last milestone at which the build thread woke the waiting threads. */
     private @Nullable Milestone milestone;
 
+    /** The index options that {@link #follow} last applied. */
+    private Map<String, String> followedOptions;
+
+    private volatile boolean replaced;
     private volatile @Nullable TarnException error;
     private volatile @Nullable FinalMetrics finalMetrics;
 
@@ -72,6 +78,7 @@ public final class IndexBuild {
         this.started = clock.now();
         this.startedNanos = clock.nanoTime();
         this.pacer = new BuildPacer(env, pipeline, progress, shutdown.newChild());
+        this.followedOptions = index.options();
         pacer.setSettings(BuildSettings.of(index.options()));
         progress.setListener(this::onProgress);
     }
@@ -202,7 +209,16 @@ public final class IndexBuild {
     private BuildProgress.Rows rows() {
         FinalMetrics end = finalMetrics;
         BuildProgress.Rows rows = end == null ? progress.rows() : end.rows;
-        return rows == null ? new BuildProgress.Rows(0, tableRowCount()) : rows;
+        if (rows != null) {
+            return rows;
+        }
+        BuildState state = BuildState.find(pipeline.confirmed(), index);
+        long total = tableRowCount();
+        return new BuildProgress.Rows(
+                state == null || state.isActive()
+                        ? 0
+                        : Math.min(total, state.index().entries().size()),
+                total);
     }
 
     private long tableRowCount() {
@@ -394,7 +410,7 @@ public final class IndexBuild {
 
     /** Cancels the build if its index or foreign key has been dropped from {@code confirmed}. */
     void cancelIfDropped(DatabaseVersion confirmed) {
-        if (!mayExistIn(confirmed) && !isReplaced(confirmed)) {
+        if (!mayExistIn(confirmed) && !hasOriginal(confirmed)) {
             cancellation.cancel(droppedError());
         }
     }
@@ -403,9 +419,71 @@ public final class IndexBuild {
      * Returns whether this is a {@code REINDEX} whose target still exists. Activation removes the replacement index
      * from the catalog, which must not be mistaken for a drop.
      */
-    private boolean isReplaced(DatabaseVersion version) {
+    private boolean hasOriginal(DatabaseVersion version) {
         TableDef tableDef = version.catalog().table(index.tableId());
         return index.isReplacement() && tableDef != null && tableDef.index(index.replaces()) != null;
+    }
+
+    /** Handles a confirmed change of the catalog. Requires the commit latch. */
+    void onCatalogChanged(DatabaseVersion before, DatabaseVersion after) {
+        BuildState copy = index.isReplacement() && !existsIn(after) ? BuildState.find(before, index) : null;
+        TableVersion tableVersion = after.table(index.tableId());
+        IndexVersion original = tableVersion == null ? null : tableVersion.index(index.replaces());
+        if (copy != null && original != null && original != copy.tableVersion().index(index.replaces())) {
+            replaced = true;
+        }
+        cancelIfDropped(after);
+    }
+
+    /** Returns whether a {@code REINDEX} has swapped in its entries, which cannot be undone. */
+    boolean isReplaced() {
+        pipeline.underLatch(() -> {}); // A confirmed version becomes visible before its listeners have run.
+        return replaced;
+    }
+
+    /** Applies settings that arrived through the log, and has the build thread reexamine the catalog and its role. */
+    void follow(DatabaseVersion confirmed) {
+        BuildState state = BuildState.find(confirmed, index);
+        // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
+        if (state == null
+                ? foreignKey == null
+                : !state.isActive() || !state.index().isComplete() || !pipeline.isLeader()) {
+            Map<String, String> options = state == null || state.isActive()
+                    ? Map.of()
+                    : state.definition().options();
+            if (!options.equals(followedOptions)) {
+                followedOptions = options;
+                apply(BuildSettings.of(options));
+            }
+        }
+        pacer.wake();
+    }
+
+    /** Shows an error in the status while the build thread waits to try again. */
+    void retryAfter(TarnException cause, long nanos) {
+        error = cause;
+        try {
+            pacer.idle(BuildWait.Reason.RETRY, nanos);
+        } finally {
+            error = null;
+        }
+    }
+
+    NodeProgress nodeProgress(String node) {
+        BuildProgress.Rows rows = rows();
+        return new NodeProgress(
+                node,
+                index.id(),
+                isPaused() ? BuildPhase.PAUSED : progress.phase(),
+                rows.done(),
+                rows.total(),
+                progress.isBuilt());
+    }
+
+    boolean isActiveIn(DatabaseVersion version) {
+        ForeignKeyDef key = foreignKey == null ? null : foreignKey.find(version);
+        BuildState state = foreignKey != null ? null : BuildState.find(version, index);
+        return key != null ? key.isActive() : state != null && state.isActive();
     }
 
     TarnException droppedError() {

@@ -2,11 +2,15 @@ package org.tarndb.txn.indexbuild;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -16,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
@@ -26,7 +31,6 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
-import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
@@ -40,8 +44,7 @@ public final class IndexBuilds implements AutoCloseable {
     private final CommitPipeline pipeline;
     private final LockTable locks;
     private final Env env;
-    private final BuildOptions options;
-    private final SortSpace sortSpace;
+    private final BuildContext context;
     private final LongSupplier objectIds;
     private final RunningBuilds running;
     private final Cancellation shutdown = new Cancellation();
@@ -56,51 +59,71 @@ public final class IndexBuilds implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
+    /** The number of registrations in progress, which launch their own builds. */
+    @GuardedBy("this")
+    private int registrations;
+
     /**
      * Creates a manager. Call {@link #resumeAll} to continue unfinished builds.
      *
      * @param objectIds the source of IDs for new indexes and foreign keys
      * @param running the registry that the commit pipeline notifies of each confirmed version
      */
-    public IndexBuilds(
-            CommitPipeline pipeline,
-            LockTable locks,
-            Env env,
-            BuildOptions options,
-            SortSpace sortSpace,
-            LongSupplier objectIds,
-            RunningBuilds running) {
-        this.pipeline = pipeline;
+    public IndexBuilds(BuildContext context, LockTable locks, LongSupplier objectIds, RunningBuilds running) {
+        this.context = context;
+        this.pipeline = context.pipeline();
         this.locks = locks;
-        this.env = env;
-        this.options = options;
-        this.sortSpace = sortSpace;
+        this.env = context.env();
         this.objectIds = objectIds;
         this.running = running;
     }
 
-    /** Resumes the builds that were unfinished when the database closed or crashed. */
-    public void resumeAll() {
-        Catalog catalog = pipeline.confirmed().catalog();
+    /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
+    public synchronized void resumeAll() {
+        resumeUnfinished();
+        if (pipeline.isReplicated()) {
+            context.peers().share(() -> NodeProgress.encode(localProgress()));
+            pipeline.addRoleListener(running::signalChange);
+            threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+        }
+    }
+
+    private void followLog() {
+        for (Signal changed = running.nextChange(); reconcile(); changed = running.nextChange()) {
+            env.waits().awaitUninterruptibly(changed);
+        }
+    }
+
+    /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
+    private synchronized boolean reconcile() {
+        if (!closed && registrations == 0) {
+            resumeUnfinished();
+        }
+        builds.values().stream().filter(build -> !build.isEnded()).forEach(build -> build.follow(pipeline.confirmed()));
+        return !closed;
+    }
+
+    @GuardedBy("this")
+    private void resumeUnfinished() {
+        // Read before the catalog, so that a build that is just ending is not started again.
+        Set<Long> started = builds.values().stream()
+                .filter(build -> !build.isEnded())
+                .map(build -> build.index().id())
+                .collect(Collectors.toCollection(HashSet::new));
+        Catalog catalog = pipeline.confirmed().usableCatalog();
         for (TableDef table : catalog.tables()) {
             for (ForeignKeyDef key : table.foreignKeys()) {
-                if (!key.isActive()) {
-                    resume(
-                            table,
-                            Registration.OfForeignKey.indexOrPlaceholder(table, key),
-                            new ForeignKeyValidator.Target(table.id(), key.id()));
+                IndexDef index = Registration.OfForeignKey.indexOrPlaceholder(table, key);
+                if (!key.isActive() && started.add(index.id())) {
+                    resume(table, index, new ForeignKeyValidator.Target(table.id(), key.id()));
                 }
             }
             for (IndexDef index : table.indexes()) {
-                if (!index.isActive() && !supportsForeignKey(table, index)) {
+                if (!index.isActive() && started.add(index.id())) {
                     resume(table, index, null);
                 }
             }
         }
-    }
-
-    private static boolean supportsForeignKey(TableDef table, IndexDef index) {
-        return table.foreignKeys().stream().anyMatch(key -> key.supportingIndexId() == index.id());
     }
 
     private void resume(TableDef table, IndexDef index, ForeignKeyValidator.@Nullable Target foreignKey) {
@@ -172,6 +195,7 @@ public final class IndexBuilds implements AutoCloseable {
 
     private IndexBuild start(Registration registration, Cancellation cancellation) {
         LockOwner owner = new RegistrationOwner(objectIds.getAsLong(), registration);
+        addRegistrations(1);
         try {
             for (LockKey name : registration.nameLocks()) {
                 if (!locks.tryAcquire(owner, name, LockMode.EXCLUSIVE)) {
@@ -187,8 +211,14 @@ public final class IndexBuilds implements AutoCloseable {
             launch(build);
             return build;
         } finally {
+            addRegistrations(-1);
             locks.releaseAll(owner);
         }
+    }
+
+    private synchronized void addRegistrations(int count) {
+        registrations += count;
+        running.signalChange();
     }
 
     /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
@@ -325,7 +355,7 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     private BuildWorker worker(IndexBuild build) {
-        return new BuildWorker(pipeline, env, build, options, sortSpace, shutdown);
+        return new BuildWorker(context, build, shutdown);
     }
 
     @GuardedBy("this")
@@ -361,6 +391,18 @@ public final class IndexBuilds implements AutoCloseable {
         return builds.values().stream().map(IndexBuild::status).toList();
     }
 
+    /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
+    public List<NodeProgress> nodeProgress() {
+        return Stream.concat(localProgress().stream(), NodeProgress.of(context.peers()).stream())
+                .toList();
+    }
+
+    private synchronized List<NodeProgress> localProgress() {
+        return builds.values().stream()
+                .map(build -> build.nodeProgress(context.peers().localNode()))
+                .toList();
+    }
+
     /**
      * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
      * resume when the database is reopened.
@@ -371,6 +413,7 @@ public final class IndexBuilds implements AutoCloseable {
         synchronized (this) {
             closed = true;
             shutdown.cancel(databaseClosed());
+            running.signalChange();
             unfinished = List.copyOf(threads);
         }
         unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));

@@ -2,8 +2,7 @@ package org.tarndb.txn.indexbuild;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
@@ -12,8 +11,26 @@ import org.tarndb.storage.version.DatabaseVersion;
  */
 public final class RunningBuilds {
     private final List<IndexBuild> builds = new CopyOnWriteArrayList<>();
-    /** The catalog of the last confirmed version. Guarded by the commit latch. */
-    private @Nullable Catalog catalog;
+    /** The last confirmed version. Guarded by the commit latch. */
+    private DatabaseVersion previous;
+
+    private volatile Signal changed = new Signal();
+
+    public RunningBuilds(DatabaseVersion initial) {
+        this.previous = initial;
+    }
+
+    /** Returns the signal that the next change sets. Call before examining the state. */
+    Signal nextChange() {
+        Signal next = new Signal();
+        changed = next;
+        return next;
+    }
+
+    /** Reports that the set of builds that this node must run may have changed. */
+    void signalChange() {
+        changed.set();
+    }
 
     void add(IndexBuild build) {
         builds.add(build);
@@ -21,13 +38,16 @@ public final class RunningBuilds {
 
     void remove(IndexBuild build) {
         builds.remove(build);
+        signalChange();
     }
 
     /** Cancels the builds whose index is missing from a newly confirmed version. Requires the commit latch. */
     public void onConfirmed(DatabaseVersion version) {
-        if (version.catalog() != catalog) {
-            catalog = version.catalog();
-            builds.forEach(build -> build.cancelIfDropped(version));
+        DatabaseVersion before = previous;
+        previous = version;
+        if (version.usableCatalog() != before.usableCatalog()) {
+            builds.forEach(build -> build.onCatalogChanged(before, version));
+            signalChange();
         }
     }
 }

@@ -102,7 +102,7 @@ public final class ReadSet {
                 continue;
             }
             TableDef before = snapshot.catalog().table(tableId);
-            TableDef now = version.catalog().table(tableId);
+            TableDef now = version.usableCatalog().table(tableId);
             if (before == null) {
                 throw TarnException.internal("table " + tableId + " was read but is not in the snapshot's catalog");
             }

@@ -1,16 +1,23 @@
 package org.tarndb.txn.statement;
 
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -27,6 +34,8 @@ import org.tarndb.txn.view.WriteSet;
  * Not thread-safe.
  */
 public final class RunningStatement {
+    private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private final TransactionState transaction;
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
@@ -134,6 +143,56 @@ public final class RunningStatement {
     public void awaitConfirmed(DatabaseVersion version) {
         awaitDecided(version);
         throwIfCancelled();
+    }
+
+    /** Waits, up to the lock timeout, until a new leader has finished its copies of a table's active unique indexes. */
+    public void awaitUniqueIndexes(long tableId) {
+        if (confirmed().hasIncompleteIndexes()) {
+            awaitIndexes((table, index) -> table.id() == tableId && index.unique());
+        }
+    }
+
+    /** Waits like {@link #awaitUniqueIndexes} for all indexes that foreign key checks and actions may need. */
+    public void awaitForeignKeyIndexes() {
+        if (confirmed().hasIncompleteIndexes()) {
+            awaitIndexes((table, index) -> index.unique()
+                    ? !table.foreignKeys().isEmpty()
+                            || !catalog().referencesTo(table.id()).isEmpty()
+                    : table.foreignKeys().stream().anyMatch(key -> key.supportingIndexId() == index.id()));
+        }
+    }
+
+    private void awaitIndexes(BiPredicate<TableDef, IndexDef> needed) {
+        Env env = transaction.context().env;
+        long startNanos = env.clock().nanoTime();
+        for (IndexDef index; (index = findIncompleteIndex(needed)) != null; ) {
+            throwIfCancelled();
+            if (env.clock().nanoTime() - startNanos >= transaction.lockTimeoutNanos()) {
+                throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
+                        .withDetail("This node is still building its copy of index \"" + index.name() + "\".")
+                        .withHint("Retry the statement.");
+            }
+            try {
+                env.waits().await(new Signal(), env.clock().deadlineAfter(INDEX_POLL_NANOS));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for an index build", e);
+            }
+        }
+    }
+
+    private @Nullable IndexDef findIncompleteIndex(BiPredicate<TableDef, IndexDef> needed) {
+        DatabaseVersion confirmed = confirmed();
+        for (TableDef table : catalog().tables()) {
+            TableVersion stored = confirmed.table(table.id());
+            for (IndexDef index : table.indexes()) {
+                IndexVersion entries = stored == null ? null : stored.index(index.id());
+                if (entries != null && !entries.isComplete() && index.isActive() && needed.test(table, index)) {
+                    return index;
+                }
+            }
+        }
+        return null;
     }
 
     private @Nullable PendingCommit lastPendingUpTo(DatabaseVersion version) {

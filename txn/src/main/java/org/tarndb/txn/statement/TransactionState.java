@@ -137,7 +137,8 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     public VersionReadView viewOf(DatabaseVersion version) {
-        return new VersionReadView(version, viewCatalog(version.catalog()), changes.writeSet(), writeSetIndexes, reads);
+        return new VersionReadView(
+                version, viewCatalog(version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
     }
 
     /** Returns the version that a new statement reads. The first call takes the read snapshot, if any. */

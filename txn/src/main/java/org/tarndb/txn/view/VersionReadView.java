@@ -46,7 +46,7 @@ public final class VersionReadView implements ReadView {
 
     /** Returns a view of the version with an empty write set. */
     public static VersionReadView of(DatabaseVersion version) {
-        return new VersionReadView(version, version.catalog(), WriteSet.EMPTY, NO_INDEXES);
+        return new VersionReadView(version, version.usableCatalog(), WriteSet.EMPTY, NO_INDEXES);
     }
 
     public DatabaseVersion version() {

@@ -213,8 +213,8 @@ class CancellationChecksTest {
         write(0, ROWS, 0);
         prepare(Changes.ofCatalog(new CatalogChange.AddForeignKey(TABLE.id(), KEY)));
         progress.setPhase(BuildPhase.VALIDATING);
-        ForeignKeyValidator validator =
-                new ForeignKeyValidator(pipeline, new ForeignKeyValidator.Target(TABLE.id(), KEY.id()), pacer);
+        ForeignKeyValidator validator = new ForeignKeyValidator(
+                pipeline, StoreManager.HEAP, new ForeignKeyValidator.Target(TABLE.id(), KEY.id()), pacer);
         assertInstanceOf(StepOutcome.Complete.class, validator.validate());
         assertChecks(BuildPhase.VALIDATING, ROWS);
     }
