@@ -26,6 +26,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.indexbuild.BuildContext;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuilds;
 import org.tarndb.txn.indexbuild.RunningBuilds;
@@ -96,7 +97,7 @@ final class DatabaseRuntime {
                 ? stored.maintenance()
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
         stores.addRoots(history::stores);
-        RunningBuilds running = new RunningBuilds();
+        RunningBuilds running = new RunningBuilds(version);
         this.publications = Snapshots.attach(new PublicationService.Source(
                 name,
                 files == null ? env.entropy().nextUuid() : files.databaseId(),
@@ -146,7 +147,11 @@ final class DatabaseRuntime {
                 history,
                 scheduler,
                 checkpointer == null ? null : checkpointer.throttle());
-        this.builds = new IndexBuilds(pipeline, locks, env, buildOptions, sorts, context::nextObjectId, running);
+        this.builds = new IndexBuilds(
+                new BuildContext(pipeline, env, buildOptions, sorts, checkpointer, peers),
+                locks,
+                context::nextObjectId,
+                running);
         TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
         builds.resumeAll();
         startPublications();

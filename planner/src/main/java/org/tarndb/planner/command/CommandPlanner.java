@@ -144,7 +144,7 @@ public final class CommandPlanner {
     private static CommandPlan checkTable(CheckTable node) {
         return Command.withResult("CHECK TABLE", CHECK_TABLE_COLUMNS, session -> {
             DatabaseVersion version = session.database().confirmedVersion();
-            TableDef table = new NameResolver(version.catalog(), session.searchPath()).requireTable(node.table());
+            TableDef table = new NameResolver(version.usableCatalog(), session.searchPath()).requireTable(node.table());
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
                 rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});

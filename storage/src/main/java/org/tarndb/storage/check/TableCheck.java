@@ -281,6 +281,10 @@ public final class TableCheck {
             if (index == null || entries == null || !index.unique() || !index.isActive()) {
                 return new CheckResult("referenced unique index does not exist", key.name(), 0, "foreign key");
             }
+            if (!entries.isComplete()) {
+                return new CheckResult(
+                        CheckResult.OK, key.name(), 0, "foreign key, skipped while its index is being built");
+            }
             return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), entries.entries())
                     .run(rows, cancellation);
         }

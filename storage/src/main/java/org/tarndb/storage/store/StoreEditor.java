@@ -55,6 +55,14 @@ public final class StoreEditor {
         return previous;
     }
 
+    /** Sets a key whose presence is known, or removes it if the value is null. */
+    public void change(byte[] key, boolean present, byte @Nullable [] value) {
+        if (present || value != null) {
+            write(key, value);
+            size += (value == null ? 0 : 1) - (present ? 1 : 0);
+        }
+    }
+
     /** Adds a key that is known to be absent. */
     public void insert(byte[] key, byte[] value) {
         write(key, value);

@@ -40,6 +40,15 @@ public final class TableVersion {
         return null;
     }
 
+    /** Returns whether reading the rows or an index may access files. */
+    public boolean hasRuns() {
+        boolean found = rows.hasRuns();
+        for (IndexVersion index : indexes) {
+            found |= index.entries().hasRuns();
+        }
+        return found;
+    }
+
     public TableVersion withRows(SortedStore changed) {
         return changed == rows ? this : new TableVersion(changed, indexes);
     }

@@ -143,7 +143,7 @@ public final class DirectoryCheck {
         Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary);
         reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.state().version();
-        for (TableDef table : version.catalog().tables()) {
+        for (TableDef table : version.usableCatalog().tables()) {
             for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {
                 String line = describe(table, result);
                 if (result.isOk()) {

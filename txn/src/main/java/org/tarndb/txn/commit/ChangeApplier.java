@@ -23,7 +23,17 @@ import org.tarndb.txn.view.WriteSet;
 
 /** Applies a transaction's changes to a database version: first the catalog changes, then the row changes. */
 public final class ChangeApplier {
-    private ChangeApplier() {}
+    private final Changes changes;
+    /** Null to skip uniqueness checks. */
+    private final @Nullable KeyGuard guard;
+    /** Null to leave indexes without prebuilt entries incomplete. */
+    private final @Nullable SortSpace sorts;
+
+    private ChangeApplier(Changes changes, @Nullable KeyGuard guard, @Nullable SortSpace sorts) {
+        this.changes = changes;
+        this.guard = guard;
+        this.sorts = sorts;
+    }
 
     /**
      * Returns {@code base} with the changes applied and its CSN unchanged.
@@ -40,9 +50,27 @@ public final class ChangeApplier {
      * @throws TarnException UNIQUE_VIOLATION, SCHEMA_CHANGED, DISK_FULL or IO_ERROR
      */
     public static DatabaseVersion apply(DatabaseVersion base, Changes changes, KeyGuard guard, SortSpace sorts) {
+        return new ChangeApplier(changes, guard, sorts).applyTo(base, Map.of());
+    }
+
+    /** Applies the changes, using the reads that were made in advance for some tables. */
+    static DatabaseVersion apply(
+            DatabaseVersion base, Changes changes, KeyGuard guard, Map<Long, PrefetchedRows> prefetched) {
+        return new ChangeApplier(changes, guard, SortSpace.HEAP).applyTo(base, prefetched);
+    }
+
+    /**
+     * Applies changes that a leader has committed. Leaves the building of indexes to the background, and does not check
+     * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
+     */
+    public static DatabaseVersion replay(DatabaseVersion base, Changes changes) {
+        return new ChangeApplier(changes, null, null).applyTo(base, Map.of());
+    }
+
+    private DatabaseVersion applyTo(DatabaseVersion base, Map<Long, PrefetchedRows> prefetched) {
         DatabaseVersion version = base;
         for (CatalogChange change : changes.catalogChanges()) {
-            version = apply(version, change, changes, sorts);
+            version = apply(version, change);
         }
         requireUnreferenced(version.catalog(), changes);
         WriteSet writeSet = changes.writeSet();
@@ -61,7 +89,9 @@ public final class ChangeApplier {
             if (before == null) {
                 throw TarnException.internal("table " + table + " is in the catalog but not in the version");
             }
-            version = version.withTable(table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, guard));
+            version = version.withTable(
+                    table.id(),
+                    RowChangeApplier.apply(table, before, rows, builtIndexIds, guard, prefetched.get(table.id())));
         }
         return version;
     }
@@ -79,8 +109,7 @@ public final class ChangeApplier {
         return changes.catalogChanges().contains(new CatalogChange.DropTable(tableId));
     }
 
-    private static DatabaseVersion apply(
-            DatabaseVersion version, CatalogChange change, Changes changes, SortSpace sorts) {
+    private DatabaseVersion apply(DatabaseVersion version, CatalogChange change) {
         Catalog catalog = change.applyTo(version.catalog());
         DatabaseVersion changed = version.withCatalog(catalog);
         if (change instanceof CatalogChange.CreateTable create) {
@@ -92,15 +121,17 @@ public final class ChangeApplier {
         if (change instanceof CatalogChange.CreateIndex create) {
             IndexDef index = create.index();
             TableVersion table = requireTable(version, index.tableId());
-            return changed.withTable(index.tableId(), table.withIndex(newIndex(catalog, index, table, changes, sorts)));
+            return changed.withTable(
+                    index.tableId(),
+                    table.withIndex(
+                            index.isActive() ? build(catalog, index, table) : IndexVersion.startBuild(index.id())));
         }
         if (change instanceof CatalogChange.AlterTable alter && alter.isRewrite()) {
             TableDef table = catalog.table(alter.tableId());
             return table == null ? changed : changed.withTable(table.id(), emptyTable(table));
         }
         if (change instanceof CatalogChange.ActivateIndex activate) {
-            return changed.withTable(
-                    activate.index().tableId(), activateIndex(version, activate.index(), changes, sorts));
+            return changed.withTable(activate.index().tableId(), activateIndex(version, activate.index()));
         }
         if (change instanceof CatalogChange.DropIndex drop) {
             IndexDef index = drop.index();
@@ -115,7 +146,7 @@ public final class ChangeApplier {
             return changed.withSequencePositions(positions);
         }
         if (change instanceof CatalogChange.Reindex reindex) {
-            return changed.withTable(reindex.tableId(), reindex(changed, reindex, changes, sorts));
+            return changed.withTable(reindex.tableId(), reindex(changed, reindex));
         }
         return changed;
     }
@@ -128,59 +159,52 @@ public final class ChangeApplier {
         return version;
     }
 
-    private static IndexVersion newIndex(
-            Catalog catalog, IndexDef index, TableVersion table, Changes changes, SortSpace sorts) {
-        if (!index.isActive()) {
-            return IndexVersion.startBuild(index.id());
-        }
-        SortedStore built = changes.builtIndexes().get(index.id());
-        return new IndexVersion(
-                index.id(), built != null ? built : load(catalog, index, table, changes, sorts), BuildCursor.END);
-    }
-
     private static @Nullable IndexDef replacementOf(Catalog catalog, IndexDef index) {
         TableDef table = catalog.table(index.tableId());
         return table == null ? null : table.replacementOf(index.id());
     }
 
-    private static TableVersion reindex(
-            DatabaseVersion version, CatalogChange.Reindex reindex, Changes changes, SortSpace sorts) {
+    private TableVersion reindex(DatabaseVersion version, CatalogChange.Reindex reindex) {
         TableVersion table = requireTable(version, reindex.tableId());
         TableDef def = version.catalog().table(reindex.tableId());
         IndexDef index = def == null ? null : def.index(reindex.indexId());
         if (index == null) {
             throw TarnException.internal("index " + reindex.indexId() + " to be rebuilt is not in the catalog");
         }
-        SortedStore built = changes.builtIndexes().get(index.id());
-        return table.withIndex(new IndexVersion(
-                index.id(),
-                built != null ? built : load(version.catalog(), index, table, changes, sorts),
-                BuildCursor.END));
+        return table.withIndex(build(version.catalog(), index, table));
     }
 
-    /** Activates an index. Build steps are not journaled, so during recovery the whole index is built here. */
-    private static TableVersion activateIndex(
-            DatabaseVersion version, IndexDef index, Changes changes, SortSpace sorts) {
+    /** Activates an index. Recovery builds it here if no checkpoint has stored the complete entries. */
+    private TableVersion activateIndex(DatabaseVersion version, IndexDef index) {
         TableVersion table = requireTable(version, index.tableId());
         IndexVersion building = table.index(index.id());
-        IndexVersion complete = building != null && building.isComplete()
+        IndexVersion local = building != null && (building.isComplete() || sorts == null)
                 ? building
-                : new IndexVersion(index.id(), load(version.catalog(), index, table, changes, sorts), BuildCursor.END);
+                : build(version.catalog(), index, table);
         return index.isReplacement()
                 ? table.withoutIndex(index.id())
-                        .withIndex(new IndexVersion(index.replaces(), complete.entries(), BuildCursor.END))
-                : table.withIndex(complete);
+                        .withIndex(new IndexVersion(index.replaces(), local.entries(), local.cursor()))
+                : table.withIndex(local);
     }
 
-    private static SortedStore load(
-            Catalog catalog, IndexDef index, TableVersion table, Changes changes, SortSpace sorts) {
+    private IndexVersion build(Catalog catalog, IndexDef index, TableVersion table) {
+        SortedStore built = table.rows().isEmpty()
+                ? SortedStore.empty()
+                : changes.builtIndexes().get(index.id());
+        if (built != null) {
+            return new IndexVersion(index.id(), built, BuildCursor.END);
+        }
+        if (sorts == null) {
+            return IndexVersion.startBuild(index.id());
+        }
         TableDef def = catalog.table(index.tableId());
         if (def == null) {
             throw TarnException.internal("index " + index.name() + " has no table");
         }
         Tree<byte[]> changed = changes.writeSet().changesOf(index.tableId());
-        return IndexLoader.entries(
+        SortedStore loaded = IndexLoader.entries(
                 def.entries(index), table.rows(), changed, sorts, SortSpace.defaultBytes(), () -> {});
+        return new IndexVersion(index.id(), loaded, BuildCursor.END);
     }
 
     private static TableVersion requireTable(DatabaseVersion version, long tableId) {

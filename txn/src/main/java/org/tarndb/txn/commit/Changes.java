@@ -57,7 +57,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     public long bytes() {
         long bytes = writeSet.bytes();
         for (SortedStore entries : builtIndexes.values()) {
-            bytes += entries.size() * INDEX_ENTRY_BYTES;
+            bytes += entries.hasRuns() ? entries.heapBytes() : entries.size() * INDEX_ENTRY_BYTES;
         }
         return bytes;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -7,6 +8,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
@@ -15,7 +17,9 @@ import org.tarndb.txn.view.WriteSetIndexes;
 /**
  * The preparation of a transaction's changes.
  *
- * <p>A small write set is applied under the commit latch. A large one is applied to the tip outside the latch and then
+ * <p>A small write set is applied under the commit latch, after its reads from runs have been {@linkplain
+ * PrefetchedRows made in advance}.
+ * A large one is applied to the tip outside the latch and then
  * {@linkplain Rebase rebased} under it, so that it does not stall other commits. A serializable transaction's read set
  * is likewise validated outside the latch first, and under it only against the commits prepared in between.
  */
@@ -25,7 +29,9 @@ final class ChangesPreparation implements Preparation {
     /** The maximum number of concurrently changed tree entries that a rebase copies under the latch. */
     private static final long REBASE_BUDGET = 256;
     /** The number of optimistic rounds after which all the work is done under the latch. */
-    private static final int MAX_ROUNDS = 8;
+    private static final int MAX_ROUNDS = 12;
+    /** The number of rounds that rebase tables with runs only outside the latch. */
+    private static final int ROUNDS_WITHOUT_READS = 8;
 
     private final Changes changes;
     private final Durability durability;
@@ -42,7 +48,9 @@ final class ChangesPreparation implements Preparation {
 
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
+    private Map<Long, PrefetchedRows> prefetched = Map.of();
     private boolean lastRound;
+    private boolean mayReadRuns;
 
     private ChangesPreparation(
             CommitPipeline pipeline,
@@ -55,7 +63,9 @@ final class ChangesPreparation implements Preparation {
         this.durability = durability;
         this.reads = reads;
         this.checkedCatalog = checkedCatalog;
-        this.small = changes.writeSet().size() <= SMALL_ROWS;
+        // Catalog changes could invalidate prefetched rows.
+        this.small = changes.writeSet().size() <= SMALL_ROWS
+                && (changes.catalogChanges().isEmpty() || !writesRuns(pipeline.tip(), null));
         this.id = transaction == null ? null : transaction.id();
 
         this.record = pipeline.isJournaled()
@@ -75,10 +85,13 @@ final class ChangesPreparation implements Preparation {
                 new ChangesPreparation(pipeline, changes, durability, transaction, reads, checkedCatalog);
         for (int round = 0; ; round++) {
             preparation.lastRound = round == MAX_ROUNDS;
+            preparation.mayReadRuns = round >= ROUNDS_WITHOUT_READS;
             if (reads != null) {
                 reads.validate(pipeline.tip());
             }
-            if (!preparation.small && !preparation.lastRound) {
+            if (preparation.small && changes.catalogChanges().isEmpty()) {
+                preparation.prefetch(pipeline.tip(), transaction);
+            } else if (!preparation.small && !preparation.lastRound) {
                 preparation.applyOutsideLatch(pipeline);
             }
             try {
@@ -88,6 +101,23 @@ final class ChangesPreparation implements Preparation {
                 continue;
             }
         }
+    }
+
+    private void prefetch(DatabaseVersion tip, @Nullable ActiveTransaction transaction) {
+        // Without a transaction there are no row locks that keep the old rows valid.
+        prefetched = lastRound || transaction == null ? Map.of() : PrefetchedRows.read(tip, changes.writeSet());
+    }
+
+    /** Returns whether a written table has runs and, if another version is specified, differs from that version. */
+    private boolean writesRuns(DatabaseVersion tip, @Nullable DatabaseVersion other) {
+        WriteSet writeSet = changes.writeSet();
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableVersion table = tip.table(writeSet.tableId(i));
+            if (table != null && table.hasRuns() && (other == null || other.table(writeSet.tableId(i)) != table)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void applyOutsideLatch(CommitPipeline pipeline) {
@@ -103,7 +133,7 @@ final class ChangesPreparation implements Preparation {
                         tip,
                         changes,
                         ownEntries,
-                        changes.writeSet().size());
+                        Math.max(REBASE_BUDGET, changes.writeSet().size()));
         applied = rebased != null ? rebased : ChangeApplier.apply(tip, changes, pipeline.keyGuard());
         base = tip;
     }
@@ -135,7 +165,13 @@ final class ChangesPreparation implements Preparation {
         DatabaseVersion computed = applied;
         WriteSetIndexes ownEntries = entries;
         if (small || lastRound || from == null || computed == null || ownEntries == null) {
-            return ChangeApplier.apply(tip, changes, guard);
+            if (!prefetched.isEmpty() && !prefetched.values().stream().allMatch(rows -> rows.appliesTo(tip))) {
+                throw new TipMovedException();
+            }
+            return ChangeApplier.apply(tip, changes, guard, prefetched);
+        }
+        if (!mayReadRuns && writesRuns(tip, from)) {
+            throw new TipMovedException();
         }
         DatabaseVersion rebased = Rebase.onto(from, computed, tip, changes, ownEntries, REBASE_BUDGET);
         if (rebased == null) {

@@ -184,7 +184,7 @@ final class Rebase {
         if (from == to) {
             return own;
         }
-        if (!to.isNear(from)) {
+        if (!to.isNear(from) || (to.hasRuns() && !own.isNear(to))) {
             return null;
         }
         StoreEditor editor = own.edit();
@@ -193,12 +193,7 @@ final class Rebase {
             if (--budget < 0) {
                 return null;
             }
-            byte[] after = diff.after();
-            if (after == null) {
-                editor.remove(diff.key());
-            } else {
-                editor.put(diff.key(), after);
-            }
+            editor.change(diff.key(), diff.before() != null, diff.after());
         }
         return editor.build();
     }

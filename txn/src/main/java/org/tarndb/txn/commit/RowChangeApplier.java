@@ -27,18 +27,25 @@ final class RowChangeApplier {
     private final TableVersion before;
     private final Tree<byte[]> changes;
     private final Set<Long> builtIndexIds;
-    private final KeyGuard guard;
+    private final @Nullable KeyGuard guard;
+    private final @Nullable PrefetchedRows prefetched;
     private final byte[][] keys;
     private final byte[] @Nullable [] oldRows;
     private final byte[] @Nullable [] newRows;
 
     private RowChangeApplier(
-            TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> builtIndexIds, KeyGuard guard) {
+            TableDef table,
+            TableVersion before,
+            Tree<byte[]> changes,
+            Set<Long> builtIndexIds,
+            @Nullable KeyGuard guard,
+            @Nullable PrefetchedRows prefetched) {
         this.table = table;
         this.before = before;
         this.changes = changes;
         this.builtIndexIds = builtIndexIds;
         this.guard = guard;
+        this.prefetched = prefetched;
         int count = Math.toIntExact(changes.size());
         this.keys = new byte[count][];
         this.oldRows = new byte[count][];
@@ -50,11 +57,18 @@ final class RowChangeApplier {
      *
      * @param changes the new row or {@link WriteSet#DELETED}, by row key
      * @param builtIndexIds the indexes built by the same transaction, whose expressions may fail for a replaced row
+     * @param guard null to skip all uniqueness checks
+     * @param prefetched the reads made in advance, or null
      * @throws TarnException UNIQUE_VIOLATION
      */
     static TableVersion apply(
-            TableDef table, TableVersion before, Tree<byte[]> changes, Set<Long> builtIndexIds, KeyGuard guard) {
-        RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, guard);
+            TableDef table,
+            TableVersion before,
+            Tree<byte[]> changes,
+            Set<Long> builtIndexIds,
+            @Nullable KeyGuard guard,
+            @Nullable PrefetchedRows prefetched) {
+        RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, guard, prefetched);
         TableVersion after = before.withRows(applier.applyToRows());
         for (IndexEntries index : table.entries()) {
             after = after.withIndex(applier.applyToIndex(index));
@@ -79,7 +93,11 @@ final class RowChangeApplier {
         StoreEditor rows = before.rows().edit();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
-            if (cursor.value() == WriteSet.DELETED) {
+            if (prefetched != null) {
+                byte[] row = cursor.value() == WriteSet.DELETED ? null : cursor.value();
+                record(i, key, prefetched.oldRow(i), row);
+                rows.change(key, oldRows[i] != null, row);
+            } else if (cursor.value() == WriteSet.DELETED) {
                 record(i, key, rows.remove(key), null);
             } else {
                 record(i, key, rows.put(key, cursor.value()), cursor.value());
@@ -102,8 +120,8 @@ final class RowChangeApplier {
         }
         byte[][] added = new byte[keys.length][];
         SortedStore entries = edit(index, version, added);
-        if (index.index().unique()) {
-            checkUnique(index, version, entries, added);
+        if (guard != null && index.index().unique()) {
+            checkUnique(index, version, entries, added, guard);
         }
         return version.withEntries(entries);
     }
@@ -146,12 +164,15 @@ final class RowChangeApplier {
     }
 
     /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
-    private void checkUnique(IndexEntries index, IndexVersion version, SortedStore entries, byte[][] added) {
+    private void checkUnique(
+            IndexEntries index, IndexVersion version, SortedStore entries, byte[][] added, KeyGuard guard) {
         for (int i = 0; i < keys.length; i++) {
             if (added[i] == null || !index.mustBeUnique(added[i])) {
                 continue;
             }
-            byte[] holder = DuplicateKeys.findDuplicate(entries, index, added[i], keys[i]);
+            byte[] holder = prefetched != null && prefetched.isUnused(version, added[i])
+                    ? null
+                    : DuplicateKeys.findDuplicate(entries, index, added[i], keys[i]);
             if (holder != null) {
                 throw DuplicateKeys.uniqueViolation(table, index, added[i], holder);
             }

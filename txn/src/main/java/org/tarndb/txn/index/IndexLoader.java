@@ -1,8 +1,7 @@
 package org.tarndb.txn.index;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
@@ -13,16 +12,16 @@ import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.txn.memory.SortMemory;
 
 /**
- * A bulk loader that derives index entries from rows, sorts them, and builds a tree. Holds sort memory and temporary
+ * A bulk loader that derives index entries from rows, sorts them, and builds a store. Holds sort memory and temporary
  * files until closed. Not thread-safe.
  */
 public final class IndexLoader implements AutoCloseable {
@@ -30,6 +29,8 @@ public final class IndexLoader implements AutoCloseable {
     private static final int MAX_POINT_INSERTS = 1024;
 
     private static final int MIN_SIZE_RATIO = 8;
+    /** The number of existing entries between two new ones after which seeking is cheaper than scanning. */
+    private static final int MAX_SCANNED_GAP = 64;
 
     /** Two entries with the same unique key, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
@@ -42,8 +43,11 @@ public final class IndexLoader implements AutoCloseable {
 
     private final SortMemory memory;
     private final EntrySorter sorter;
+    private final StoreSpace target;
+    private byte @Nullable [] lastRowKey;
     private long rowsRead;
     private long entriesRead;
+    private boolean exhausted;
     private @Nullable Duplicate duplicate;
 
     private IndexLoader(
@@ -56,6 +60,7 @@ public final class IndexLoader implements AutoCloseable {
             Runnable cancellationCheck) {
         this.index = index;
         this.changed = changed;
+        this.target = space.stores().space(index);
         this.withValues = index.includedLayout() != null;
         this.cancellationCheck = cancellationCheck;
         this.memory = space.reserve(rows, sortBytes);
@@ -69,7 +74,7 @@ public final class IndexLoader implements AutoCloseable {
     }
 
     /**
-     * Reads rows and feeds their entries to the sorter, leaving the cursor on the last row read.
+     * Reads rows and feeds their entries to the sorter.
      *
      * @param maxRows the maximum number of rows to read
      * @param sortBytes the memory budget of the sort
@@ -137,16 +142,22 @@ public final class IndexLoader implements AutoCloseable {
             if (rowsRead == admitted) {
                 admitted += gate.admit(rowsRead);
             }
-            if (rowsRead == admitted || !cursor.next()) {
+            if (rowsRead == admitted) {
                 break;
             }
+            if (!cursor.next()) {
+                exhausted = true;
+                return;
+            }
             rowsRead++;
+            lastRowKey = cursor.key();
             byte[] row = cursor.value();
             if (write(writer, cursor)) {
                 sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
                 entriesRead++;
             }
         }
+        exhausted = !cursor.next();
     }
 
     private boolean write(KeyWriter writer, Cursor<byte[]> row) {
@@ -169,34 +180,36 @@ public final class IndexLoader implements AutoCloseable {
         return rowsRead;
     }
 
+    /** Returns the position up to which rows were read, or null if the gate stopped the scan before the first row. */
+    public @Nullable BuildCursor end() {
+        return exhausted ? BuildCursor.END : lastRowKey == null ? null : BuildCursor.at(lastRowKey);
+    }
+
     /**
      * Builds a tree of the entries without checking uniqueness. Call either this method or {@link #mergeInto}, once.
      *
      * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
     public SortedStore build() {
-        return load(sorter.sort(), false);
+        return Objects.requireNonNull(mergeInto(SortedStore.empty(), false));
     }
 
     /**
-     * Merges the entries into an existing tree.
+     * Adds the entries to an existing store. A tree is rebuilt, whereas runs are kept and new ones are added.
      *
      * @param existing a tree that contains none of the new entries
      * @return the merged tree, or null if uniqueness is violated; see {@link #duplicate}
      * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
      */
-    public @Nullable SortedStore mergeInto(SortedStore existing) {
+    public @Nullable SortedStore mergeInto(SortedStore existing, boolean unique) {
         SortedEntries sorted = sorter.sort();
-        boolean unique = index.index().unique();
-        SortedStore tree;
-        if (existing.isEmpty()) {
-            tree = load(sorted, unique);
-        } else if (entriesRead <= MAX_POINT_INSERTS && entriesRead < existing.size() / MIN_SIZE_RATIO) {
-            tree = putOneByOne(sorted, existing, unique);
-        } else {
-            tree = merge(sorted, existing, unique);
+        boolean copy = !existing.hasRuns()
+                && (entriesRead > MAX_POINT_INSERTS || entriesRead >= existing.size() / MIN_SIZE_RATIO);
+        try (StoreLoader output = target.loader()) {
+            Cursor<byte[]> old = (copy || unique ? existing : SortedStore.empty()).cursor(KeyRange.all());
+            duplicate = merge(sorted, old, copy, output, new EntrySequence(index, unique, cancellationCheck));
+            return duplicate != null ? null : copy ? output.build() : output.buildOver(existing);
         }
-        return duplicate == null ? tree : null;
     }
 
     /** Returns the duplicate that {@link #mergeInto} found, or null. */
@@ -204,29 +217,37 @@ public final class IndexLoader implements AutoCloseable {
         return duplicate;
     }
 
-    private SortedStore load(SortedEntries sorted, boolean unique) {
-        SortedAppender appender = new SortedAppender(unique);
-        while (duplicate == null && sorted.next()) {
-            appender.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
-        }
-        return appender.builder.build();
-    }
-
-    private SortedStore merge(SortedEntries sorted, SortedStore existing, boolean unique) {
-        SortedAppender appender = new SortedAppender(unique);
-        Cursor<byte[]> old = existing.cursor(KeyRange.all());
+    /** Writes the new entries and, if {@code copy} is set, the old ones. Returns the first duplicate among both. */
+    private @Nullable Duplicate merge(
+            SortedEntries sorted, Cursor<byte[]> old, boolean copy, StoreLoader output, EntrySequence sequence) {
         boolean hasOld = old.next();
         boolean hasNew = sorted.next();
-        while (duplicate == null && (hasOld || hasNew)) {
+        long gap = 0;
+        while (sequence.duplicate == null && (hasNew || (hasOld && (copy || gap == 0)))) {
             if (hasOld && (!hasNew || compare(old, sorted) < 0)) {
-                appender.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
+                sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd());
+                if (copy) {
+                    output.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
+                } else if (++gap == MAX_SCANNED_GAP) {
+                    skipToKeyOf(sorted, old);
+                }
                 hasOld = old.next();
             } else {
-                appender.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
+                sequence.add(sorted.bytes(), sorted.start(), sorted.end());
+                output.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
                 hasNew = sorted.next();
+                gap = 0;
             }
         }
-        return appender.builder.build();
+        return sequence.duplicate;
+    }
+
+    private void skipToKeyOf(SortedEntries entry, Cursor<byte[]> old) {
+        byte[] key =
+                Arrays.copyOfRange(entry.bytes(), entry.start(), index.codec().end(entry.bytes(), entry.start()));
+        if (Arrays.compareUnsigned(key, old.key()) > 0) {
+            old.seek(key);
+        }
     }
 
     private static int compare(Cursor<byte[]> old, SortedEntries sorted) {
@@ -234,38 +255,14 @@ public final class IndexLoader implements AutoCloseable {
                 old.keyBytes(), old.keyStart(), old.keyEnd(), sorted.bytes(), sorted.start(), sorted.end());
     }
 
-    private SortedStore putOneByOne(SortedEntries sorted, SortedStore existing, boolean unique) {
-        List<byte[]> added = new ArrayList<>();
-        StoreEditor editor = existing.edit();
-        while (sorted.next()) {
-            pollCancellation(added.size());
-            byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
-            editor.put(entry, value(sorted));
-            added.add(entry);
+    /** Scans the entries of a unique index and returns the first duplicate, or null. */
+    public static @Nullable Duplicate findDuplicate(
+            IndexEntries index, SortedStore entries, Runnable cancellationCheck) {
+        EntrySequence sequence = new EntrySequence(index, true, cancellationCheck);
+        for (Cursor<byte[]> cursor = entries.cursor(KeyRange.all()); sequence.duplicate == null && cursor.next(); ) {
+            sequence.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd());
         }
-        SortedStore tree = editor.build();
-        for (int i = 0; unique && duplicate == null && i < added.size(); i++) {
-            pollCancellation(i);
-            findDuplicate(tree, added.get(i));
-        }
-        return tree;
-    }
-
-    private void findDuplicate(SortedStore tree, byte[] entry) {
-        byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-        byte[] holder =
-                index.mustBeUnique(entry) ? DuplicateKeys.findDuplicate(tree, index, key, index.rowKey(entry)) : null;
-        if (holder != null) {
-            byte[] other = IndexEntries.join(key, holder);
-            boolean isNext = Arrays.compareUnsigned(entry, other) < 0;
-            duplicate = new Duplicate(isNext ? entry : other, isNext ? other : entry);
-        }
-    }
-
-    private void pollCancellation(long done) {
-        if (done % RowGate.CHECK_ROWS == 0) {
-            cancellationCheck.run();
-        }
+        return sequence.duplicate;
     }
 
     private byte[] value(SortedEntries entry) {
@@ -280,18 +277,24 @@ public final class IndexLoader implements AutoCloseable {
         memory.close();
     }
 
-    /** A tree builder that takes sorted entries and, for a unique index, detects adjacent duplicates. */
-    private final class SortedAppender {
-        private final StoreLoader builder = StoreSpace.HEAP.loader();
+    /** An observer of sorted entries that polls for cancellation and detects adjacent duplicates. */
+    private static final class EntrySequence {
+        private final IndexEntries index;
+        private final Runnable cancellationCheck;
         private final boolean unique;
         private byte[] last = new byte[64];
         private int lastLength = -1;
 
-        SortedAppender(boolean unique) {
+        private long count;
+        private @Nullable Duplicate duplicate;
+
+        EntrySequence(IndexEntries index, boolean unique, Runnable cancellationCheck) {
+            this.index = index;
+            this.cancellationCheck = cancellationCheck;
             this.unique = unique;
         }
 
-        void add(byte[] bytes, int start, int end, byte[] value) {
+        void add(byte[] bytes, int start, int end) {
             if (unique) {
                 if (lastLength >= 0 && hasKeyOfLast(bytes, start, end)) {
                     duplicate = new Duplicate(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
@@ -299,8 +302,9 @@ public final class IndexLoader implements AutoCloseable {
                 }
                 keepLast(bytes, start, end);
             }
-            pollCancellation(builder.size());
-            builder.add(bytes, start, end, value);
+            if (count++ % RowGate.CHECK_ROWS == 0) {
+                cancellationCheck.run();
+            }
         }
 
         private boolean hasKeyOfLast(byte[] bytes, int start, int end) {

@@ -46,30 +46,16 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def != null && def.isActive();
     }
 
-    /** Returns the number of rows up to and including the build cursor. */
+    /** Returns the number of rows up to and including the build cursor, which is an estimate for a partial index. */
     long rowsCovered() {
-        byte[] cursor = index.cursor().key();
-        return cursor == null ? (index.isComplete() ? rows().size() : 0) : rows().estimate(upTo(index.cursor()));
+        return definition().shape().predicate() == null || index.cursor() == BuildCursor.START
+                ? index.entries().size()
+                : rows().estimate(upTo(index.cursor()));
     }
 
-    /** Returns the build cursor that results from indexing the next {@code stepRows} rows. */
-    BuildCursor cursorAfter(long stepRows) {
-        long last = rowsCovered() + Math.min(stepRows, rows().size()) - 1;
-        if (last >= rows().size() - 1) {
-            return BuildCursor.END;
-        }
-        Cursor<byte[]> row = rows().cursor(rangeTo(BuildCursor.END));
-        for (long i = 0; i < stepRows; i++) {
-            if (!row.next()) {
-                return BuildCursor.END;
-            }
-        }
-        return BuildCursor.at(row.key());
-    }
-
-    /** Returns the key range from the current cursor (exclusive) to {@code end} (inclusive). */
-    KeyRange rangeTo(BuildCursor end) {
-        return new KeyRange(index.cursor().key(), false, end.key(), true);
+    /** Returns the rows after the build cursor, which must not be at the end. */
+    Cursor<byte[]> remainingRows() {
+        return rows().cursor(new KeyRange(index.cursor().key(), false, null, true));
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */

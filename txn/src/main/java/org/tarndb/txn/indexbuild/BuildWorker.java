@@ -244,11 +244,10 @@ final class BuildWorker implements Runnable {
     private void checkpoint(Checkpointer checkpointer) {
         progress.startWait(BuildWait.Reason.CHECKPOINT, BuildWait.NO_CSN);
         try {
-            checkpointer.checkpoint();
+            checkpointer.checkpoint(stop);
         } finally {
             progress.endWait();
         }
-        stop.throwIfCancelled();
     }
 
     /** Returns true if this node leads and a majority has built the index. Otherwise waits briefly and returns false. */

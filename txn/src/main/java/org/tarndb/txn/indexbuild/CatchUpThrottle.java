@@ -1,5 +1,6 @@
 package org.tarndb.txn.indexbuild;
 
+import java.util.function.Consumer;
 import java.util.function.DoubleToLongFunction;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -19,6 +20,9 @@ final class CatchUpThrottle implements StepTree.Listener {
     private static final int MAX_ROUNDS = 40;
     /** The number of rows between clock reads, which amounts to a few microseconds of work. */
     private static final int CLOCK_INTERVAL = 4;
+
+    /** The number of changed rows that are negligible beside a batch of unchanged ones. */
+    private static final int MAX_ROWS_PER_SKIP = 8;
 
     private static final int MAX_SHARE_PERCENT = 90;
     /** The increase in latch share after each failed attempt to install the step. */
@@ -54,6 +58,10 @@ final class CatchUpThrottle implements StepTree.Listener {
     private long switchAtNanos;
     private long heldSinceNanos;
     private long rowsProcessed;
+
+    private long lastSkipNanos;
+    private long rowsAtLastSkip;
+    private long idleAtLastSkip;
 
     CatchUpThrottle(
             CommitPipeline pipeline, Clock clock, BuildProgress progress, long sliceNanos, DoubleToLongFunction check) {
@@ -108,6 +116,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         switchAtNanos = now;
         changes = 0;
         rowsProcessed = 0;
+        markSkip(now);
     }
 
     @Override
@@ -124,6 +133,36 @@ final class CatchUpThrottle implements StepTree.Listener {
         if (sharePercent > 0 && rowsProcessed % CLOCK_INTERVAL == 0) {
             toggleLatchIfDue();
         }
+    }
+
+    /** Treats the time between consecutive batches as idle, because slowing the writers would not shorten it. */
+    @Override
+    public void onRowsSkipped() {
+        if (holding) {
+            release();
+        }
+        check.applyAsLong(minDutyCycle());
+        long now = clock.nanoTime();
+        if (rowsProcessed - rowsAtLastSkip <= MAX_ROWS_PER_SKIP) {
+            idleNanos = idleAtLastSkip + now - lastSkipNanos;
+        }
+        markSkip(now);
+    }
+
+    private void markSkip(long now) {
+        lastSkipNanos = now;
+        rowsAtLastSkip = rowsProcessed;
+        idleAtLastSkip = idleNanos;
+    }
+
+    @Override
+    public void runUnlatched(Consumer<Runnable> work) {
+        if (holding) {
+            release();
+        }
+        long startNanos = clock.nanoTime();
+        work.accept(() -> check.applyAsLong(minDutyCycle()));
+        idleNanos += clock.nanoTime() - startNanos;
     }
 
     private void toggleLatchIfDue() {

@@ -4,6 +4,7 @@ import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -12,8 +13,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -33,6 +32,11 @@ import org.tarndb.txn.indexbuild.StepTree.Conflict;
  * cleanup. Not thread-safe.
  */
 final class IndexBuilder {
+    /** A table with runs is indexed in about this many steps, each of which survives a crash. */
+    private static final int DURABLE_STEPS = 8;
+
+    private static final long MIN_DURABLE_STEP_ROWS = 100_000;
+
     private final CommitPipeline pipeline;
     private final IndexDef index;
     private final BuildProgress progress;
@@ -73,14 +77,6 @@ final class IndexBuilder {
         }
     }
 
-    private static long count(Cursor<byte[]> rows) {
-        long count = 0;
-        while (rows.next()) {
-            count++;
-        }
-        return count;
-    }
-
     private StepOutcome pinnedStep() {
         BuildState state = BuildState.find(pipeline.tip(), index);
         if (state == null) {
@@ -90,29 +86,34 @@ final class IndexBuilder {
             return new StepOutcome.Complete();
         }
         detectRestart(state.index().cursor());
-        BuildCursor end = state.cursorAfter(stepRows);
+
         long scanStartNanos = clock.nanoTime();
         IndexEntries entries = state.entries();
-        KeyRange range = state.rangeTo(end);
-        long rowCount = state.rows().hasRuns()
-                ? count(state.rows().cursor(range))
-                : state.rows().estimate(range);
-        Cursor<byte[]> cursor = state.rows().cursor(range);
+        long total = state.rows().size();
+        long maxRows = Math.min(
+                stepRows, state.rows().hasRuns() ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1) : total);
+        // Only the leader decides uniqueness, and only until the activation.
+        boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
         progress.setPhase(BuildPhase.SCANNING);
         pacer.startScan(state.rowsCovered(), state.rows().size());
+        BuildCursor end;
         SortedStore tree;
         IndexLoader.Duplicate duplicate;
-        try (IndexLoader loader =
-                IndexLoader.read(entries, cursor, rowCount, sortSpace, sortBytes(), pacer, pacer::check)) {
-            if (loader.rowsRead() < rowCount) {
-                if (loader.rowsRead() == 0) {
-                    return new StepOutcome.Retry();
-                }
-                end = BuildCursor.at(cursor.key());
+        try (IndexLoader loader = IndexLoader.read(
+                entries,
+                state.remainingRows(),
+                Math.min(maxRows, total),
+                sortSpace,
+                sortBytes(),
+                pacer,
+                pacer::check)) {
+            end = loader.end();
+            if (end == null) {
+                return new StepOutcome.Retry();
             }
             pacer.endScan(loader.rowsRead());
             progress.setPhase(BuildPhase.SORTING);
-            tree = loader.mergeInto(state.index().entries());
+            tree = loader.mergeInto(state.index().entries(), unique);
             duplicate = loader.duplicate();
         } catch (UncomputableKeyException e) {
             return resolveConflict(state, new Conflict.UncomputableKey(e.rowKey(), e.reason()));
@@ -124,7 +125,11 @@ final class IndexBuilder {
         if (tree == null) {
             throw TarnException.internal("index load returned neither a tree nor a duplicate");
         }
-        return install(state, new StepTree(entries, BuildState.upTo(end), state.rows(), tree), end, scanStartNanos);
+        return install(
+                state,
+                new StepTree(sortSpace.stores().space(entries), unique, BuildState.upTo(end), state.rows(), tree),
+                end,
+                scanStartNanos);
     }
 
     /** Counts a restart if a rollback has moved the cursor back. */
@@ -162,7 +167,7 @@ final class IndexBuilder {
                 return new StepOutcome.Retry();
             }
             long installThreshold = installThreshold();
-            if (tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
+            if (!tree.isNear(state.rows()) || tree.countChanges(state.rows(), installThreshold) >= installThreshold) {
                 Conflict conflict = catchUp(tree, state);
                 if (conflict != null) {
                     return resolveConflict(state, conflict);
@@ -210,13 +215,38 @@ final class IndexBuilder {
 
     /** Prepares the commit that activates the index, provided that the index is complete in the tip. */
     StepOutcome activate() {
-        return prepare(new CatalogChange.ActivateIndex(index), true);
+        long epoch = pipeline.epoch();
+        StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness() : null;
+        return violation != null
+                ? violation
+                : prepare(
+                        new CatalogChange.ActivateIndex(index),
+                        state -> state.index().isComplete() && pipeline.epoch() == epoch);
+    }
+
+    /**
+     * Searches the complete index for duplicates that this node accepted as a follower, and returns null if there are
+     * none. While the node leads, writers cannot add any.
+     */
+    private @Nullable StepOutcome verifyUniqueness() {
+        try (Pin pin = sortSpace.stores().pin()) {
+            BuildState state = BuildState.find(pipeline.confirmed(), index);
+            if (state == null || !state.index().isComplete()) {
+                return new StepOutcome.Retry();
+            }
+            IndexLoader.Duplicate found =
+                    IndexLoader.findDuplicate(state.entries(), state.index().entries(), pacer::check);
+            StepOutcome outcome = found == null ? null : resolveConflict(state, conflict(state.entries(), found));
+            return outcome instanceof StepOutcome.Retry
+                    ? new StepOutcome.WaitFor(pipeline.tip().csn())
+                    : outcome;
+        }
     }
 
     /** Prepares the commit that removes the index. */
     StepOutcome abort() {
         try {
-            return prepare(new CatalogChange.DropIndex(index), false);
+            return prepare(new CatalogChange.DropIndex(index), state -> true);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.SCHEMA_CHANGED) {
                 throw e;
@@ -225,10 +255,10 @@ final class IndexBuilder {
         }
     }
 
-    private StepOutcome prepare(CatalogChange change, boolean mustBeComplete) {
+    private StepOutcome prepare(CatalogChange change, Predicate<BuildState> precondition) {
         CatalogCommit commit = new CatalogCommit(tip -> {
             BuildState state = BuildState.find(tip, index);
-            if (state == null || (mustBeComplete && !state.index().isComplete())) {
+            if (state == null || !precondition.test(state)) {
                 throw new StepCommit.AbandonedException(new StepCommit.Cause.Stale());
             }
             return List.of(change);

@@ -91,6 +91,9 @@ final class StepCommit implements Preparation {
         if (state == null || state.index().cursor() != begin) {
             throw new AbandonedException(new Cause.Stale());
         }
+        if (!tree.isNear(state.rows())) {
+            throw new AbandonedException(new Cause.TooFarBehind());
+        }
         if (!tree.isAt(state.rows())) {
             StepTree.Conflict conflict = tree.catchUp(state.entries(), state.rows(), new Budget(startNanos));
             if (conflict != null) {

@@ -3,12 +3,14 @@ package org.tarndb.txn.indexbuild;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.index.DuplicateKeys;
@@ -27,14 +29,16 @@ final class StepTree {
         record UncomputableKey(byte[] rowKey, TarnException reason) implements Conflict {}
     }
 
-    private IndexEntries index;
+    private final StoreSpace space;
+    private final boolean unique;
     private final KeyRange covered;
     private SortedStore rows;
     private SortedStore entries;
 
     /** Wraps {@code entries}, which must index exactly the {@code rows} within {@code covered}. */
-    StepTree(IndexEntries index, KeyRange covered, SortedStore rows, SortedStore entries) {
-        this.index = index;
+    StepTree(StoreSpace space, boolean unique, KeyRange covered, SortedStore rows, SortedStore entries) {
+        this.space = space;
+        this.unique = unique;
         this.covered = covered;
         this.rows = rows;
         this.entries = entries;
@@ -42,6 +46,11 @@ final class StepTree {
 
     SortedStore entries() {
         return entries;
+    }
+
+    /** Returns whether the changes in a version can be found without comparing runs. */
+    boolean isNear(SortedStore version) {
+        return version.isNear(rows);
     }
 
     boolean isAt(SortedStore version) {
@@ -64,7 +73,7 @@ final class StepTree {
     /**
      * Updates the tree to match another version of the table's rows.
      *
-     * @param current the entry encoder of that version, which also knows row layouts added since the scan
+     * @param index the entry encoder of that version, which also knows row layouts added since the scan
      * @return the first conflict, or null; the tree must be discarded after a conflict
      */
     @Nullable
@@ -111,13 +120,15 @@ final class StepTree {
     }
 
     /** Checks the new entries for duplicates. This runs after all changes, because a key can move between rows. */
-    private @Nullable Conflict findDuplicate(List<byte[]> written, SortedStore changed, Listener listener) {
-        for (byte[] entry : written) {
-            byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-            byte[] rowKey = index.rowKey(entry);
-            byte[] other = DuplicateKeys.findDuplicate(changed, index, key, rowKey);
-            if (other != null) {
-                return new Conflict.DuplicateKey(key, rowKey, other);
+    private @Nullable Conflict findDuplicate(
+            IndexEntries index, SortedStore version, SortedStore changed, Listener listener) {
+        for (DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped); diff.next(); ) {
+            byte[] key = keyOf(index, diff.after());
+            if (key != null && index.mustBeUnique(key) && !Arrays.equals(key, keyOf(index, diff.before()))) {
+                byte[] other = DuplicateKeys.findDuplicate(changed, index, key, diff.key());
+                if (other != null) {
+                    return new Conflict.DuplicateKey(key, diff.key(), other);
+                }
             }
             listener.onRowProcessed();
         }
@@ -131,5 +142,13 @@ final class StepTree {
 
         /** Reports that a changed row was applied to the tree. */
         void onChangeApplied();
+
+        /** Reports that a batch of rows was compared and found unchanged, as happens after a compaction. */
+        default void onRowsSkipped() {
+            onRowProcessed();
+        }
+
+        /** Runs optional slow work, passing it a cancellation check, unless the commit latch cannot be released. */
+        default void runUnlatched(Consumer<Runnable> work) {}
     }
 }

@@ -170,13 +170,20 @@ public final class Checkpointer implements MaintenanceScheduler {
      *
      * @throws TarnException IO_ERROR, DISK_FULL, INTERRUPTED or DATABASE_CLOSED; the previous checkpoint remains valid
      */
+    public void checkpoint(Cancellation cancellation) {
+        await(request(this::writeCheckpoint, false), cancellation);
+    }
+
+    /** Checkpoints like {@link #checkpoint(Cancellation)}, with a wait that cannot be canceled. */
     public void checkpoint() {
-        await(request(this::writeCheckpoint, false), Cancellation.never());
+        checkpoint(Cancellation.never());
     }
 
     /** Starts a checkpoint without waiting for it. */
-    public void requestCheckpoint() {
-        request(this::writeCheckpoint, false);
+    public synchronized void requestCheckpoint() {
+        if (!closed) {
+            request(this::writeCheckpoint, false);
+        }
     }
 
     @Override

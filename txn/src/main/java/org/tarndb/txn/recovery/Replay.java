@@ -23,10 +23,10 @@ public final class Replay {
     /** The version that a record produced, and its transaction, if any. */
     public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}
 
-    private final SortSpace sorts;
+    private final @Nullable SortSpace sorts;
 
-    /** @param sorts the space for rebuilding indexes */
-    public Replay(SortSpace sorts) {
+    /** @param sorts the space for rebuilding indexes, or null on a follower, which builds them in the background */
+    public Replay(@Nullable SortSpace sorts) {
         this.sorts = sorts;
     }
 
@@ -38,10 +38,10 @@ public final class Replay {
     public Commit apply(DatabaseVersion version, long csn, JournalRecord record) {
         JournalEntry commit = CommitRecord.decode(record, "journal record at CSN " + csn);
         try {
-            return new Commit(
-                    ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts)
-                            .withCsn(csn),
-                    commit.id());
+            DatabaseVersion changed = sorts == null
+                    ? ChangeApplier.replay(version, commit.changes())
+                    : ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts);
+            return new Commit(changed.withCsn(csn), commit.id());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);

@@ -5,8 +5,6 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -55,7 +53,9 @@ final class BlockingIndexBuild {
         TableVersion version = tip.table(table.id());
         SortedStore rows =
                 version == null || transaction.changes().isRewritten(table.id()) ? SortedStore.empty() : version.rows();
-        transaction.reserveMemory(rows.size() * Changes.INDEX_ENTRY_BYTES);
+        transaction.reserveMemory(Math.min(
+                rows.size() * Changes.INDEX_ENTRY_BYTES,
+                transaction.context().stores.space(index).privateHeapBytes()));
         Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
                 index, rows, own, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
@@ -80,13 +80,9 @@ final class BlockingIndexBuild {
     }
 
     private void requireUnique(IndexEntries index, SortedStore entries, DuplicateError duplicate) {
-        Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
-        byte[] last = null;
-        while (cursor.next()) {
-            if (last != null && IndexLoader.haveSameKey(index, last, cursor.key())) {
-                throw duplicate.of(table, index, last, cursor.key());
-            }
-            last = cursor.key();
+        IndexLoader.Duplicate found = IndexLoader.findDuplicate(index, entries, statement::throwIfCancelled);
+        if (found != null) {
+            throw duplicate.of(table, index, found.entry(), found.next());
         }
     }
 }

@@ -13,6 +13,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -20,6 +21,7 @@ import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
@@ -117,6 +119,11 @@ public final class TransactionContext {
     }
 
     public void afterCommit(Changes changes) {
+        if (!changes.builtIndexes().isEmpty()
+                && scheduler instanceof Checkpointer checkpointer
+                && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)) {
+            checkpointer.requestCheckpoint(); // Saves recovery from building the index again.
+        }
         afterCommit(
                 changes.catalogChanges().isEmpty()
                         ? changes.writeSet().writtenBytes()

@@ -118,7 +118,7 @@ class IndexLoaderTest {
                 RowGate.reporting(read -> {}),
                 () -> {})) {
             assertEquals(rows.estimate(range), load.rowsRead());
-            SortedStore tree = load.mergeInto(before);
+            SortedStore tree = load.mergeInto(before, index.index().unique());
             IndexLoader.Duplicate duplicate = load.duplicate();
             assertEquals(tree == null, duplicate != null);
             if (duplicate != null) {

@@ -174,13 +174,13 @@ class CancellationChecksTest {
         assertChecks(BuildPhase.SORTING, 2 * ROWS);
     }
 
-    /** Expects one check for the insertions, one for the duplicate search and one after the load. */
+    /** Expects one check for the merge, which skips most existing entries, and one after it. */
     @Test
     void checksWhileInsertingFewEntries() {
         write(0, ROWS, 0);
         step(builder(options(ROWS - 100, 64 << 20)));
         step(builder(options(ROWS, 64 << 20)));
-        assertEquals(3, pacer.checks(BuildPhase.SORTING));
+        assertEquals(2, pacer.checks(BuildPhase.SORTING));
     }
 
     /** Each changed row counts twice: once when it is applied and once when its key is checked for duplicates. */

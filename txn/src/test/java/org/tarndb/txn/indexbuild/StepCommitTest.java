@@ -88,9 +88,11 @@ class StepCommitTest {
     private StepCommit step(long rows, BuildOptions options, Clock clock) {
         BuildState state = BuildState.find(pipeline.tip(), INDEX);
         assertNotNull(state);
-        BuildCursor end = state.cursorAfter(rows);
-        StepTree tree =
-                new StepTree(state.entries(), BuildState.upTo(end), state.rows(), load(state, BuildState.upTo(end)));
+        BuildCursor end = rows >= state.rows().size()
+                ? BuildCursor.END
+                : BuildCursor.at(TABLE.keyCodec().encode(state.rowsCovered() + rows));
+        StepTree tree = new StepTree(
+                StoreSpace.HEAP, true, BuildState.upTo(end), state.rows(), load(state, BuildState.upTo(end)));
         return new StepCommit(INDEX, tree, state.index().cursor(), end, options, clock, new BuildProgress());
     }
 
@@ -199,7 +201,8 @@ class StepCommitTest {
             assertNotNull(entry);
             entries.add(entry, state.entries().value(row.value()));
         }
-        StepTree tree = new StepTree(state.entries(), BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
+        StepTree tree =
+                new StepTree(StoreSpace.HEAP, true, BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
         WriteSet writeSet = WriteSet.EMPTY.put(
                 TABLE.id(), TABLE.keyCodec().encode(2L), TABLE.layout().encode(new Object[] {2L, 2L, 7L}));
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
