@@ -54,6 +54,8 @@ class BuildPacer implements RowGate {
     private long rowsTotal;
     private long scanStartNanos;
     private long scanEndNanos;
+    private long initialRows = -1;
+    private long rowsScanned;
     private long scanLimitNanos = MAX_SCAN_NANOS;
 
     // Rate limit. The end times of the last n batches form a ring buffer.
@@ -149,6 +151,7 @@ class BuildPacer implements RowGate {
     void startScan(long rowsBefore, long rowsTotal) {
         this.rowsBefore = rowsBefore;
         this.rowsTotal = rowsTotal;
+        initialRows = initialRows < 0 ? rowsTotal - rowsBefore : initialRows;
         scanStartNanos = env.clock().nanoTime();
         workStartNanos = scanStartNanos;
         rowsLeftInBatch = 0;
@@ -159,7 +162,9 @@ class BuildPacer implements RowGate {
         check();
         long now = env.clock().nanoTime();
         setRows(rowsRead, now);
-        boolean expired = rowsRead > 0 && now - scanStartNanos >= scanLimitNanos;
+        boolean expired = rowsRead > 0
+                && !isOverdue()
+                && now - scanStartNanos >= (rowsRead < CHECK_ROWS ? MAX_SCAN_NANOS : scanLimitNanos);
         if (!expired && (rowsLeftInBatch == 0 || isLimitChanged())) {
             endBatch();
             rowsLeftInBatch = awaitBatch();
@@ -177,6 +182,15 @@ class BuildPacer implements RowGate {
     void endScan(long rowsRead) {
         scanEndNanos = env.clock().nanoTime();
         setRows(rowsRead, scanEndNanos);
+        rowsScanned += rowsRead;
+    }
+
+    /**
+     * Returns whether the build has scanned as many rows as it started with. The next step must then reach the end of
+     * the table, or writers that append faster than the build scans would keep it from finishing.
+     */
+    boolean isOverdue() {
+        return initialRows >= 0 && rowsScanned >= initialRows;
     }
 
     private void setRows(long rowsRead, long nowNanos) {

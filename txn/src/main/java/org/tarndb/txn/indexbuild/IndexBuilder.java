@@ -91,7 +91,10 @@ final class IndexBuilder {
         IndexEntries entries = state.entries();
         long total = state.rows().size();
         long maxRows = Math.min(
-                stepRows, state.rows().hasRuns() ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1) : total);
+                stepRows,
+                state.rows().hasRuns() && !pacer.isOverdue()
+                        ? Math.max(MIN_DURABLE_STEP_ROWS, total / DURABLE_STEPS + 1)
+                        : total);
         // Only the leader decides uniqueness, and only until the activation.
         boolean unique = index.unique() && pipeline.isLeader() && !state.isActive();
         progress.setPhase(BuildPhase.SCANNING);

@@ -1,12 +1,9 @@
 package org.tarndb.txn.indexbuild;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -77,46 +74,56 @@ final class StepTree {
      * @return the first conflict, or null; the tree must be discarded after a conflict
      */
     @Nullable
-    Conflict catchUp(IndexEntries current, SortedStore version, Listener listener) {
-        index = current;
+    Conflict catchUp(IndexEntries index, SortedStore version, Listener listener) {
         StoreEditor editor = entries.edit();
-        KeyWriter writer = new KeyWriter();
-        List<byte[]> written = new ArrayList<>();
-        DiffCursor<byte[]> diff = version.changesSince(rows, covered);
+        boolean keysAdded = false;
+        DiffCursor<byte[]> diff = version.changesSince(rows, covered, listener::onRowsSkipped);
         while (diff.next()) {
-            byte[] before = diff.before();
-            byte[] after = diff.after();
-            byte[] removed = before == null ? null : index.entry(writer, before, diff.key());
-            byte[] added;
             try {
-                added = after == null ? null : index.entry(writer, after, diff.key());
+                keysAdded |= apply(index, diff, editor);
             } catch (TarnException e) {
                 if (!index.isEvaluationError(e)) {
                     throw e;
                 }
                 return new Conflict.UncomputableKey(diff.key(), e);
             }
-            boolean sameKey = Arrays.equals(removed, added);
-            if (removed != null && !sameKey) {
-                editor.remove(removed);
-            }
-            if (after != null && added != null) {
-                if (!sameKey) {
-                    editor.put(added, index.value(after));
-                    if (index.mustBeUnique(added)) {
-                        written.add(added);
-                    }
-                } else if (before != null && !index.haveSameValue(before, after)) {
-                    editor.put(added, index.value(after));
-                }
-            }
             listener.onChangeApplied();
+            editor = spillIfLarge(editor, listener);
         }
         SortedStore changed = editor.build();
-        Conflict conflict = findDuplicate(written, changed, listener);
+        Conflict conflict = unique && keysAdded ? findDuplicate(index, version, changed, listener) : null;
         entries = changed;
         rows = version;
         return conflict;
+    }
+
+    /** Applies the change of one row, and returns whether it added a key. */
+    private static boolean apply(IndexEntries index, DiffCursor<byte[]> change, StoreEditor editor) {
+        byte[] before = change.before();
+        byte[] after = change.after();
+        byte[] oldKey = keyOf(index, before);
+        byte[] newKey = keyOf(index, after);
+        boolean sameKey = Arrays.equals(oldKey, newKey);
+        if (oldKey != null && !sameKey) {
+            editor.delete(IndexEntries.join(oldKey, change.key()));
+        }
+        if (after != null && newKey != null && !(sameKey && before != null && index.haveSameValue(before, after))) {
+            editor.change(IndexEntries.join(newKey, change.key()), sameKey, index.value(after));
+        }
+        return newKey != null && !sameKey;
+    }
+
+    private static byte @Nullable [] keyOf(IndexEntries index, byte @Nullable [] row) {
+        return row == null ? null : index.key(row);
+    }
+
+    private StoreEditor spillIfLarge(StoreEditor editor, Listener listener) {
+        SortedStore changed = editor.heapBytes() > space.privateHeapBytes() ? editor.build() : entries;
+        if (changed == entries) {
+            return editor; // The unchanged store may belong to a version.
+        }
+        listener.runUnlatched(check -> space.spill(changed, check));
+        return changed.edit();
     }
 
     /** Checks the new entries for duplicates. This runs after all changes, because a key can move between rows. */
