@@ -81,6 +81,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** Written under the monitor, so that no request is added after the thread has ended. */
     private volatile boolean closed;
 
+    private volatile boolean closing;
     private volatile @Nullable TarnException lastError;
     /** The time before which failed background work is not repeated. */
     private volatile long retryNanos;
@@ -202,6 +203,7 @@ public final class Checkpointer implements MaintenanceScheduler {
      * has the commits.
      */
     public void checkpointBeforeClose() {
+        closing = true;
         if (pipeline.confirmed().csn()
                 > maintenance.latestCheckpoint().map(Checkpoint::csn).orElse(0L)) {
             env.waits().awaitUninterruptibly(request(this::writeCheckpoint, false).done);
@@ -335,7 +337,7 @@ public final class Checkpointer implements MaintenanceScheduler {
 
     /** Shares the processor with statements, unless they are waiting for this thread. */
     private void pace() {
-        if (!throttle.isActive()) {
+        if (!throttle.isActive() && !closing) {
             timeSlice.yieldIfDue();
         }
     }
