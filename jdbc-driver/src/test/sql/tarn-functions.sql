@@ -55,5 +55,5 @@ SELECT upper('é'), initcap('élan vital'), 'É' ILIKE 'é', 'É' ~* 'é', 'é' 
 SELECT locate('b', 'abab', 3), ucase('a'), space(1) || 'a', ends_with('ab', 'b'), last_day('2024-02-01');
 --> 4|A| a|true|2024-02-29
 SELECT {fn TIMESTAMPADD(SQL_TSI_MONTH, 1, {ts '2024-01-31 00:00:00'})},
-    {fn TIMESTAMPDIFF(SQL_TSI_DAY, {d '2024-02-01'}, {d '2024-03-01'})};
+    {fn TIMESTAMPDIFF(SQL_TSI_DAY, {d '2024-02-01'}, {ts '2024-03-01 00:00:00'})};
 --> 2024-02-29 00:00:00|29

@@ -70,7 +70,7 @@ EXPLAIN (FORMAT JSON) SELECT 1;
 --> ERROR 0A000
 SELECT ctid FROM t;
 --> ERROR 0A000
-SELECT pg_backend_pid();
+SELECT pg_current_wal_lsn();
 --> ERROR 0A000
 COMMIT AND CHAIN;
 --> ERROR 0A000

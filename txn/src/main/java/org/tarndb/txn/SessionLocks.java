@@ -124,6 +124,11 @@ public final class SessionLocks {
         return holder != null;
     }
 
+    /** Returns whether a lock owner is this session or one of its transactions. Thread-safe. */
+    public boolean includes(LockOwner owner) {
+        return owner.group() == leader;
+    }
+
     public void releaseSessionLocks() {
         releaseAfter(sessionLocks, 0);
     }

@@ -148,6 +148,7 @@ class BadInputTest {
                 client.query("BEGIN; INSERT INTO t VALUES (1); SELECT pg_advisory_lock(1)");
                 client.send('Q', sql).flush();
                 server.await(sql, "SELECT query FROM pg_stat_activity WHERE pid = " + client.processId());
+                server.await(sql.startsWith("INSERT") ? "1" : "0", CONNECTIONS + " WHERE wait_event_type = 'Lock'");
                 client.send('H').flush();
             }
             server.await("1", CONNECTIONS);

@@ -313,6 +313,32 @@ class ProtocolTest {
     }
 
     @Test
+    void keepsLiteralsOfSimilarStatements() throws IOException {
+        for (int i = 0; i < 9; i++) {
+            assertEquals(
+                    "1 C(INSERT 0 1) Z(I)",
+                    client.parse("s" + i, "SELECT v FROM t WHERE id = " + i)
+                            .query("INSERT INTO t VALUES (" + i + ", 'v" + i + "')"));
+        }
+        assertEquals(
+                "t() T(25) 2 D(v7) C(SELECT 1) Z(I)",
+                client.send('D', 'S', "s7").bind("", "s7").execute("", 0).sync());
+        client.query("ALTER TABLE t ADD w int");
+        assertEquals(
+                "2 D(v8) C(SELECT 1) Z(I)", client.bind("", "s8").execute("", 0).sync());
+    }
+
+    @Test
+    void rollsBackStatementThatIsCanceledWhileItReturnsRows() throws IOException {
+        client.run("INSERT INTO t SELECT n FROM generate_series(1, 3000) n RETURNING repeat('x', 10000)")
+                .send('S')
+                .until('D');
+        cancel(client.keyData);
+        assertTrue(client.until('Z').endsWith("E(57014) Z(I)"));
+        assertCommittedRows(0);
+    }
+
+    @Test
     void acceptsSplitAndLargeMessages() throws IOException {
         for (byte next : client.run("SELECT $1::text", "größe").send('S').takePending()) {
             client.raw((char) next).flush();

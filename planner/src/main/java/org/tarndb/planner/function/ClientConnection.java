@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockOwner;
 
 /** A network connection as other sessions see it. Thread-safe. */
 public interface ClientConnection {
@@ -25,6 +26,9 @@ public interface ClientConnection {
 
     /** Samples the current activity. The values may be slightly inconsistent with each other. */
     Activity activity();
+
+    /** Returns whether a lock owner belongs to this connection. */
+    boolean includes(LockOwner owner);
 
     /** Cancels the running statement, if there is one. */
     void cancel();

@@ -18,6 +18,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
@@ -32,11 +33,20 @@ final class DefaultNamedStatement implements NamedStatement {
     private final @Nullable DefaultPreparedSql prepared;
     private final List<SqlType> parameterTypes = new ArrayList<>();
     private final int[] declaredOids;
+    private final @Nullable Parameters literals;
+
+    /** Wraps a statement without parameters that passes its literals to a generic plan. */
+    DefaultNamedStatement(DefaultPreparedSql generic, Parameters literals) {
+        this.prepared = generic;
+        this.declaredOids = new int[0];
+        this.literals = literals;
+    }
 
     /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
     DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
         this.prepared = prepared;
         this.declaredOids = declaredOids;
+        this.literals = null;
         List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTargets();
         for (int i = 0; i < Math.max(inferred.size(), declared.size()); i++) {
             SqlType type = i < declared.size() ? declared.get(i) : null;
@@ -55,15 +65,25 @@ final class DefaultNamedStatement implements NamedStatement {
         return prepared == null ? null : prepared.parsed().statement();
     }
 
+    boolean mayWriteAndReturnRows() {
+        return prepared != null
+                && !(prepared.planned().plan() instanceof QueryPlan)
+                && !columns().isEmpty();
+    }
+
     long heapBytes() {
         return BYTES_PER_CHARACTER * (sql().length() + parameterTypes.size());
     }
 
     /** Executes the statement. The caller applies the statement timeout. */
-    Result execute(Parameters values, Cancellation cancellation) {
+    Result execute(Parameters arguments, Cancellation cancellation) {
         if (prepared == null) {
             return Result.ofCount(0);
         }
+        if (literals != null && prepared.isStale()) {
+            prepared.replan(cancellation);
+        }
+        Parameters values = literals == null ? arguments : literals;
         int used = prepared.parameterTypes().size();
         return prepared.session()
                 .execute(

@@ -55,14 +55,20 @@ final class DefaultPreparedSql implements PreparedSql {
             ParsedStatement parsed,
             List<@Nullable SqlType> declared,
             Cancellation cancellation) {
-        DefaultPreparedSql prepared = session.prepare(
-                declared.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, declared), cancellation);
-        if (!prepared.isTyped()) {
+        return session.prepare(
+                        declared.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, declared),
+                        cancellation)
+                .fixTypes(cancellation);
+    }
+
+    /** Fixes the inferred types, as described for {@link #withFixedTypes}. */
+    DefaultPreparedSql fixTypes(Cancellation cancellation) {
+        if (!isTyped()) {
             // With a list of types, planning reports its error instead of waiting for the values.
             return withFixedTypes(session, parsed, Collections.<@Nullable SqlType>singletonList(null), cancellation);
         }
-        prepared.fixedTypes = true;
-        return prepared;
+        fixedTypes = true;
+        return this;
     }
 
     /** Returns whether the current plan can be used for some parameter values. */

@@ -15,6 +15,7 @@ import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
+import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.function.ClientConnection;
@@ -24,9 +25,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.lock.LockOwner;
 
 /** The implementation of {@link RemoteSession}. */
 final class DefaultRemoteSession implements RemoteSession, ClientConnection {
+
+    private static final int MAX_SHOWN_QUERY_LENGTH = 1024;
 
     private final DefaultSession session;
     private final SessionTransaction transaction;
@@ -116,16 +120,24 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         for (int oid : parameterOids) {
             types.add(declaredType(oid));
         }
-        DefaultPreparedSql prepared = null;
-        if (count == 1) {
-            Cancellation cancellation = start(sql, session.newCancellation());
-            ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
-            requireRunnable(parsed.statement());
-            prepared = DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation);
-        }
-        DefaultNamedStatement statement = new DefaultNamedStatement(prepared, types, parameterOids);
+        DefaultNamedStatement statement =
+                count == 0 ? new DefaultNamedStatement(null, types, parameterOids) : prepare(sql, types, parameterOids);
         objects.add(name, statement);
         return statement;
+    }
+
+    private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
+        Cancellation cancellation = start(sql, session.newCancellation());
+        if (types.isEmpty() && !transaction.hasFailed()) {
+            PreparedSql prepared = session.engine().prepare(session, sql, cancellation);
+            return prepared instanceof GenericPlans.Instance instance
+                    ? new DefaultNamedStatement(instance.generic().fixTypes(cancellation), instance.literals())
+                    : new DefaultNamedStatement(((DefaultPreparedSql) prepared).fixTypes(cancellation), types, oids);
+        }
+        ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
+        requireRunnable(parsed.statement());
+        return new DefaultNamedStatement(
+                DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, oids);
     }
 
     /** Returns null for a type to infer. That includes enums, so that each new plan sees their current labels. */
@@ -184,7 +196,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         Statement statement = portal.statement().syntax();
         requireRunnable(statement);
         start(portal.statement().sql(), portal.cancellation());
-        if (!last) {
+        // An error while the rows of RETURNING are sent must still be able to undo the changes.
+        if (!last || portal.statement().mayWriteAndReturnRows()) {
             transaction.beginScript();
         }
         boolean endsBlock =
@@ -213,7 +226,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         }
         queryStart = now;
         running = cancellation;
-        query = sql;
+        query = sql.length() <= MAX_SHOWN_QUERY_LENGTH
+                ? sql
+                : sql.substring(0, sql.offsetByCodePoints(MAX_SHOWN_QUERY_LENGTH + 1, -1));
         long timeoutNanos = session.settings().timeoutNanos();
         if (timeoutNanos > 0) {
             timer = session.engine().timer().schedule(cancellation, timeoutNanos);
@@ -243,7 +258,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     @Override
     public void abort(TarnException error) {
         objects.closePortal("");
-        if (transaction.isInBlock()) {
+        boolean inBlock = transaction.isInBlock();
+        transaction.afterError(error);
+        if (inBlock) {
             transaction.failBlock(error);
         }
         session.endScript(false);
@@ -266,6 +283,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             return State.FAILED;
         }
         return transaction.isInBlock() ? State.IN_TRANSACTION : State.IDLE;
+    }
+
+    @Override
+    public boolean includes(LockOwner owner) {
+        return transaction.locks().includes(owner);
     }
 
     @Override

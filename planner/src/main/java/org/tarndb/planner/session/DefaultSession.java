@@ -776,10 +776,11 @@ public final class DefaultSession implements Session {
             try {
                 stop();
                 engine.removeSession(this);
+                objects.closePortals();
                 memory.close();
                 transaction.rollback();
                 transaction.locks().releaseSessionLocks();
-                objects.closePortals();
+
                 settings.dropTemporarySchema();
             } finally {
                 onClose.run();

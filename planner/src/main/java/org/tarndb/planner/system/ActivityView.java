@@ -9,15 +9,18 @@ import static org.tarndb.planner.system.MonitoringViews.timestamp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.LockStatus;
 
 /** The view {@code pg_stat_activity}, which lists the network connections. */
 final class ActivityView {
-    private static final int MAX_QUERY_LENGTH = 1024;
+
     private static final List<VirtualTable.Column> COLUMNS = List.of(
             text("datname"),
             number("pid"),
@@ -26,6 +29,8 @@ final class ActivityView {
             text("backend_type"),
             text("query"),
             text("state"),
+            text("wait_event_type"),
+            text("wait_event"),
             text("client_addr"),
             number("client_port"),
             timestamp("backend_start"),
@@ -37,23 +42,31 @@ final class ActivityView {
 
     private ActivityView() {}
 
-    static VirtualTable create() {
+    static VirtualTable create(@Nullable Database database) {
         return new VirtualTable("pg_stat_activity", COLUMNS, context -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
+            List<LockStatus> waits = database == null
+                    ? List.of()
+                    : database.lockStatuses().stream()
+                            .filter(lock -> !lock.granted())
+                            .toList();
             context.session()
                     .services()
                     .connections()
-                    .forEach(connection -> rows.add(describe(connection, context.session())));
+                    .forEach(connection -> rows.add(describe(connection, waits, context.session())));
             return rows;
         });
     }
 
-    private static @Nullable Object[] describe(ClientConnection connection, SessionInfo reader) {
+    private static @Nullable Object[] describe(
+            ClientConnection connection, List<LockStatus> waits, SessionInfo reader) {
         ClientConnection.Activity activity = connection.activity();
-        int[] query = Passwords.redact(activity.query())
-                .codePoints()
-                .limit(MAX_QUERY_LENGTH)
-                .toArray();
+        boolean idle = activity.state().startsWith("idle");
+        String lock = waits.stream()
+                .filter(wait -> connection.includes(wait.owner()))
+                .map(wait -> wait.kind().name().toLowerCase(Locale.ROOT))
+                .findFirst()
+                .orElse(null);
         @Nullable
         Object[] row = row(
                 reader.catalog(),
@@ -61,8 +74,10 @@ final class ActivityView {
                 connection.user(),
                 activity.applicationName(),
                 "client backend",
-                new String(query, 0, query.length),
+                Passwords.redact(activity.query()),
                 activity.state(),
+                idle ? "Client" : lock == null ? null : "Lock",
+                idle ? "ClientRead" : lock,
                 activity.client().getAddress().getHostAddress(),
                 (long) activity.client().getPort(),
                 time(activity.connected()),

@@ -80,7 +80,7 @@ public final class InformationSchema {
         addIndexColumnsView();
         new MonitoringViews(database).all().forEach(view -> tables.put(view.name(), view));
         addDatabaseView(database);
-        tables.put("pg_stat_activity", ActivityView.create());
+        tables.put("pg_stat_activity", ActivityView.create(database));
         tables.replaceAll((name, view) ->
                 name.startsWith("tarn_") && !name.startsWith("tarn_index_build") ? view.forAdministrators() : view);
     }

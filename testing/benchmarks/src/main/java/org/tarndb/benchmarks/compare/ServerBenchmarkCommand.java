@@ -78,7 +78,15 @@ public final class ServerBenchmarkCommand extends BaseCommand {
                 console()
                         .println(
                                 "Tarn, 256 MB heap, %d clients, simple-update: %,.0f transactions/s",
-                                connections, throughput(server.address, "simple-update", connections));
+                                connections,
+                                finishPgbench(start(
+                                        "pgbench",
+                                        "-n",
+                                        "-Mprepared",
+                                        "-bsimple-update",
+                                        "-c" + connections,
+                                        "-t20",
+                                        server.address)));
             }
         }
         return 0;
