@@ -220,6 +220,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_triggerdef pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_function_sqlbody(oid) -> text",
                 "Always null.",
                 a -> Optional.empty());
+        d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
         d.scalar(
                 "pg_relation_is_publishable(regclass) -> boolean",
                 "False: there is no logical replication.",

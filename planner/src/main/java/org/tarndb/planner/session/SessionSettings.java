@@ -78,8 +78,7 @@ final class SessionSettings {
                 "log_min_duration_statement",
                 "-1",
                 () -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos),
-                text -> slowStatementNanos =
-                        text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text));
+                this::setSlowStatementThreshold);
         define(
                 "work_mem",
                 "0",
@@ -304,7 +303,16 @@ final class SessionSettings {
         }
         Parameter parameter = require(name);
         String before = parameter.getter.get();
+        String role = session.identity().role();
         parameter.setter.accept(value == null ? parameter.defaultValue : value);
+        remember(name, before, local);
+        if (name.equals("session_authorization")) {
+            remember("role", role, local);
+        }
+    }
+
+    /** Records the value to restore when the transaction ends. */
+    private void remember(String name, String before, boolean local) {
         if (local) {
             afterCommit.putIfAbsent(name, before);
         } else {
@@ -332,12 +340,14 @@ final class SessionSettings {
 
     void endTransaction(boolean committed) {
         if (!afterCommit.isEmpty() || !afterRollback.isEmpty()) {
-            Map<String, String> restored = new HashMap<>(afterCommit);
+            // This order restores session_authorization, which resets the role, before role.
+            Map<String, String> restored = new TreeMap<>(afterCommit).descendingMap();
             if (!committed) {
                 restored.putAll(afterRollback);
             }
-            restored.forEach(this::set);
+            afterCommit.clear();
             afterRollback.clear();
+            restored.forEach(this::set);
         }
     }
 
@@ -352,6 +362,14 @@ final class SessionSettings {
                     .withHint(Suggestions.didYouMean(name, parameters.keySet()));
         }
         return parameter;
+    }
+
+    private void setSlowStatementThreshold(String text) {
+        long nanos = text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text);
+        if (nanos >= 0) {
+            session.identity().authorizer().requireAdministrator("write statements to the log");
+        }
+        slowStatementNanos = nanos;
     }
 
     private void setSearchPath(String text) {

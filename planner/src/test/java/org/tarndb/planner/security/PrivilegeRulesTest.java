@@ -76,6 +76,8 @@ class PrivilegeRulesTest {
             WITH o AS (SELECT 1) DELETE FROM t
             TRUNCATE t
             LOCK t
+            SET log_min_duration_statement = 0
+            DO $$ BEGIN DELETE FROM t; END $$
             COPY t FROM STDIN
             COPY t TO STDOUT
             COPY (SELECT 1) TO 'target/denied'
@@ -199,6 +201,22 @@ class PrivilegeRulesTest {
         run(admin, "DROP TABLE t CASCADE; CREATE TABLE t (id int); ALTER TABLE t OWNER TO eve");
         assertEquals(List.of("1"), run(admin, sql));
         assertDenied(sql);
+    }
+
+    @Test
+    void nestedStatementsAreChecked() {
+        run(eve, "PREPARE q AS TABLE t");
+        assertDenied("EXECUTE q");
+        failure("EXPLAIN ANALYZE EXECUTE q");
+        assertDenied("DECLARE c CURSOR WITH HOLD FOR TABLE t");
+    }
+
+    @Test
+    void rollbackRestoresRoleWithSessionUser() {
+        run(admin, "SET ROLE eve");
+        run(admin, "BEGIN; SET SESSION AUTHORIZATION other; ROLLBACK");
+        assertEquals(List.of("tarn eve"), run(admin, "SELECT session_user || ' ' || current_user"));
+        run(admin, "RESET ROLE");
     }
 
     @Test

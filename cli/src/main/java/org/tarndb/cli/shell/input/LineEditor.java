@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -20,12 +21,14 @@ import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 import org.jline.reader.Reference;
 import org.jline.reader.UserInterruptException;
+import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.output.Screen;
+import org.tarndb.parser.Passwords;
 import org.tarndb.parser.script.Completeness;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
@@ -48,6 +51,12 @@ public final class LineEditor {
                 .parser(LineEditor::parse)
                 .highlighter((lineReader, text) -> highlight(text))
                 .completer(new SqlCompleter(connection, commands))
+                .history(new DefaultHistory() {
+                    @Override
+                    public void add(Instant time, String line) {
+                        super.add(time, Passwords.redact(line));
+                    }
+                })
                 .variable(LineReader.SECONDARY_PROMPT_PATTERN, "tarn%M> ")
                 .variable(LineReader.HISTORY_SIZE, HISTORY_ENTRIES)
                 .variable(LineReader.FEATURES_MAX_BUFFER_SIZE, 20_000)

@@ -1,0 +1,15 @@
+CREATE USER reader;
+CREATE SCHEMA app;
+CREATE TYPE mood AS ENUM ('sad', 'ok');
+CREATE TABLE customer (id serial PRIMARY KEY, name varchar(40) NOT NULL DEFAULT 'n/a', email text UNIQUE, mood mood DEFAULT 'ok', tags text[], active boolean DEFAULT true, created timestamptz(3) DEFAULT now());
+CREATE TABLE orders (id bigint GENERATED ALWAYS AS IDENTITY, line smallint, customer_id int REFERENCES customer ON DELETE CASCADE, quantity int DEFAULT 1 CHECK (quantity > 0), total numeric(10, 2), code char(3), PRIMARY KEY (id, line));
+CREATE TABLE app."Odd name" (u uuid, d date, t time, i interval day to second(2), j jsonb, b bytea, f float8, r real);
+CREATE INDEX orders_total ON orders (total DESC, code) INCLUDE (quantity) WHERE quantity > 1;
+CREATE UNIQUE INDEX customer_lower ON customer (lower(email));
+CREATE VIEW names AS SELECT id, name FROM customer;
+CREATE SEQUENCE ticket START 5 INCREMENT 2;
+COMMENT ON TABLE customer IS 'People';
+COMMENT ON COLUMN customer.name IS 'Full name';
+COMMENT ON TYPE mood IS 'Feelings';
+GRANT SELECT, INSERT ON customer TO reader;
+GRANT SELECT ON names TO PUBLIC;
