@@ -202,7 +202,7 @@ class CatalogClientsTest {
                 from psycopg.types import TypeInfo, enum
                 with psycopg.connect(sys.argv[1]) as c:
                     t = TypeInfo.fetch(c, 'timestamptz')
-                    print(t.oid, t.array_oid, t.regtype, TypeInfo.fetch(c, 'none'), enum.EnumInfo.fetch(c, 'mood').labels)
+                    print(t.oid, t.array_oid, t.regtype, TypeInfo.fetch(c, 'absent'), enum.EnumInfo.fetch(c, 'mood').labels)
                 """;
         assertEquals(
                 ExternalPrograms.run("psycopg-python", "-c", script, address(postgresUrl())),
