@@ -91,7 +91,7 @@ public enum Engine {
 
     private String cacheOption(int megabytes) {
         return switch (this) {
-            case TARN, TARN_BLOCKING -> ""; // CACHE
+            case TARN, TARN_BLOCKING -> ";cache_size=" + megabytes + "MB";
             case H2 -> ";CACHE_SIZE=" + megabytes * 1024;
             case SQLITE -> "&cache_size=-" + megabytes * 1024;
             case HSQLDB, DERBY, DUCKDB -> "";
