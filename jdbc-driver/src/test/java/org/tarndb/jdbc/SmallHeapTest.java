@@ -197,4 +197,53 @@ class SmallHeapTest {
             }
         }
     }
+
+    @Test
+    void bulkStatementsAndTheirRecoveryNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(BulkStatements.class, "-XX:+ExitOnOutOfMemoryError", directory);
+        runChild(BulkRecovery.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that changes tables larger than its heap, and halts immediately after its last commit. */
+    static final class BulkStatements {
+        static final int ROWS = 60_000;
+
+        public static void main(String[] args) throws Exception {
+            Path directory = Path.of(args[0].substring("jdbc:tarn:".length(), args[0].indexOf(';')));
+            Path file = directory.resolveSibling("rows");
+            Statement statement = DriverManager.getConnection(args[0]).createStatement();
+            for (String sql : List.of(
+                    "CREATE TABLE p AS SELECT i id, rpad(i::text, 1200) s FROM generate_series(1, " + ROWS + ") i",
+                    "ALTER TABLE p ADD PRIMARY KEY (id)",
+                    "CREATE TABLE c (id int UNIQUE REFERENCES p ON DELETE CASCADE, s text)",
+                    "COPY p TO '" + file + "'",
+                    "COPY c FROM '" + file + "'",
+                    "BEGIN",
+                    "DELETE FROM p",
+                    "ROLLBACK",
+                    "BEGIN",
+                    "TRUNCATE c",
+                    "UPDATE p SET id = -id",
+                    "COMMIT")) {
+                statement.execute(sql);
+            }
+            System.out.println("done");
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    /** A program that checks the result of {@link BulkStatements}. */
+    static final class BulkRecovery {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0]);
+                    ResultSet rows = connection
+                            .createStatement()
+                            .executeQuery("SELECT count(*), (SELECT count(*) FROM c) FROM p WHERE id = -s::int")) {
+                rows.next();
+                assertEquals(BulkStatements.ROWS, rows.getInt(1));
+                assertEquals(0, rows.getInt(2));
+            }
+            System.out.println("done");
+        }
+    }
 }

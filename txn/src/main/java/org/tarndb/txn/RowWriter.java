@@ -2,7 +2,6 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +13,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -44,8 +43,8 @@ import org.tarndb.txn.view.WriteSet;
  * QUERY_CANCELED, DEPENDENCY_ROLLED_BACK, SCHEMA_CHANGED, OUT_OF_MEMORY or a constraint violation.
  */
 public final class RowWriter {
-    /** A row waiting to be reinserted under its new primary key. */
-    private record Insertion(TableDef table, byte[] key, byte[] row, byte[] originalKey) {}
+
+    private static final int BATCHES_PER_SPILL = 8;
 
     private final TransactionState transaction;
     private final VersionReadView view;
@@ -59,7 +58,7 @@ public final class RowWriter {
     private @Nullable TableDef checkedTable;
 
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
-    private final List<Insertion> insertions = new ArrayList<>(0);
+    private @Nullable SpillQueue<TableDef> movedRows;
 
     /** The rows of a bulk insert that are not in the write set yet. */
     private WriteSet.@Nullable Editor bulk;
@@ -118,15 +117,12 @@ public final class RowWriter {
         WriteSet.Editor rows = bulk;
         bulk = null;
         if (rows != null && rows.addedBytes() > 0) {
-            transaction.setChanges(transaction.changes().withWriteSet(rows.build()));
+            statement.setWriteSet(rows.build());
         }
     }
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        // No other transaction can reach a table that this one has created.
-        if (bulk == null || statement.tip().table(table.id()) != null) {
-            statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        }
+        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         byte[] own = bulk != null
                 ? bulk.get(key)
                 : transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -142,9 +138,9 @@ public final class RowWriter {
     private void requireAbsent(TableDef table, byte[] key) {
         while (true) {
             DatabaseVersion tip = statement.tip();
-            byte[] row = rowIn(tip, table, key);
+            byte[] row = statement.rowIn(tip, table, key);
             DatabaseVersion confirmedVersion = statement.confirmed();
-            byte[] confirmed = confirmedVersion == tip ? row : rowIn(confirmedVersion, table, key);
+            byte[] confirmed = confirmedVersion == tip ? row : statement.rowIn(confirmedVersion, table, key);
             if (row == null) {
                 requireAbsentInSnapshot(table, key);
                 if (confirmed != null) {
@@ -173,14 +169,10 @@ public final class RowWriter {
 
     /** Rejects reusing the key of a row that is visible in the snapshot but was deleted concurrently. */
     private void requireAbsentInSnapshot(TableDef table, byte[] key) {
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED && rowIn(view.version(), table, key) != null) {
+        if (transaction.isolation() != IsolationLevel.READ_COMMITTED
+                && statement.rowIn(view.version(), table, key) != null) {
             throw concurrentUpdate(table, key);
         }
-    }
-
-    static byte @Nullable [] rowIn(DatabaseVersion version, TableDef table, byte[] key) {
-        TableVersion found = version.table(table.id());
-        return found == null ? null : found.rows().get(key);
     }
 
     /**
@@ -209,7 +201,10 @@ public final class RowWriter {
             put(table, key, oldRow, newRow);
         } else {
             remove(table, key, oldRow);
-            insertions.add(new Insertion(table, newKey, newRow, originalKey));
+            if (movedRows == null) {
+                movedRows = statement.newQueue();
+            }
+            movedRows.add(table, newKey, newRow, originalKey);
         }
     }
 
@@ -224,41 +219,32 @@ public final class RowWriter {
         if (!lockUnchanged(current, key, oldRow)) {
             return false;
         }
-        deleteLocked(current, key, oldRow, true);
-        return true;
-    }
-
-    /** Deletes a row like {@link #delete}, but without referential actions. Foreign keys are still checked. */
-    public boolean truncate(TableDef table, byte[] key, byte[] oldRow) {
-        TableDef current = lockTable(table);
-        if (!lockUnchanged(current, key, oldRow)) {
-            return false;
-        }
-        deleteLocked(current, key, oldRow, false);
+        deleteLocked(current, key, oldRow);
         return true;
     }
 
     /** Returns whether this statement has already written the row with a key. */
     public boolean isModified(TableDef table, byte[] key) {
-        return transaction.changes().writeSet().changesOf(table.id()).get(key)
-                != view.writeSet().changesOf(table.id()).get(key);
+        return !sameVersion(
+                transaction.changes().writeSet().changesOf(table.id()).get(key),
+                view.writeSet().changesOf(table.id()).get(key));
     }
 
-    private void deleteLocked(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
+    private void deleteLocked(TableDef table, byte[] key, byte[] oldRow) {
         if (hasForeignKeys(table)) {
-            foreignKeys().beforeDelete(table, key, oldRow, withActions);
+            foreignKeys().beforeDelete(table, key, oldRow);
         }
         remove(table, key, oldRow);
     }
 
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
     private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
-        statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
         if (isModified(table, key)) {
             return false;
         }
         byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
-        byte[] current = now != null ? now : rowIn(statement.tip(), table, key);
+        byte[] current = now != null ? now : statement.rowIn(statement.tip(), table, key);
         if (sameVersion(current, oldRow)) {
             return true;
         }
@@ -284,10 +270,10 @@ public final class RowWriter {
         }
         LockOwner owner = transaction.owner();
         int before = owner.heldCount();
-        if (!statement.lock(LockKey.row(table.id(), key), mode, wait)) {
+        if (!statement.lockKey(table, LockKey.row(table.id(), key), mode, wait)) {
             return false;
         }
-        if (sameVersion(rowIn(statement.tip(), current, key), row)) {
+        if (sameVersion(statement.rowIn(statement.tip(), current, key), row)) {
             return true;
         }
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
@@ -310,13 +296,16 @@ public final class RowWriter {
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         check(table, key, newRow);
         lockUniqueKeys(table, key, oldRow, newRow);
-        byte[] stamped = table.layout()
-                .stamp(newRow, transaction.id().epoch(), transaction.id().number());
+        byte[] stamped = transaction.stamp(table, newRow);
         if (bulk == null) {
-            transaction.putRow(table.id(), key, stamped);
+            statement.putRow(table, key, stamped);
         } else {
             bulk.put(key, stamped);
             transaction.reserveMemory(bulk.addedBytes());
+            if (bulk.addedBytes() > transaction.sorts().spillBytes() / BATCHES_PER_SPILL) {
+                endBulkInsert();
+                beginBulkInsert(table);
+            }
         }
     }
 
@@ -333,7 +322,7 @@ public final class RowWriter {
 
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
         lockUniqueKeys(table, key, oldRow, null);
-        transaction.putRow(table.id(), key, WriteSet.DELETED);
+        statement.putRow(table, key, WriteSet.DELETED);
     }
 
     /**
@@ -356,11 +345,11 @@ public final class RowWriter {
             }
             long indexId = index.index().id();
             if (oldKey != null) {
-                statement.lock(LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
+                statement.lockKey(table, LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
             }
             if (newKey != null) {
-                statement.lock(LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
-                uniqueChecks.add(table, index, newKey, rowKey);
+                statement.lockKey(table, LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
+                uniqueChecks.add(index, newKey, rowKey);
             }
         }
     }
@@ -400,18 +389,22 @@ public final class RowWriter {
         }
         uniqueChecks.run();
         if (keys != null) {
-            keys.check(transaction.constraintModes());
+            keys.check();
         }
     }
 
     void reinsertMovedRows() {
-        for (Insertion insertion : insertions) {
-            insertAt(insertion.table, insertion.key, insertion.row);
-            if (hasForeignKeys(insertion.table)) {
-                foreignKeys().recordMove(insertion.table, insertion.key, insertion.originalKey);
-            }
+        if (movedRows != null) {
+            movedRows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
         }
-        insertions.clear();
+    }
+
+    private void reinsert(TableDef table, byte[] key, byte[] row, byte[] originalKey) {
+        statement.throwIfCancelled();
+        insertAt(table, key, row);
+        if (hasForeignKeys(table)) {
+            foreignKeys().recordMove(table, key, originalKey);
+        }
     }
 
     /** Checks the whole write set against the selected foreign keys. */
@@ -440,18 +433,18 @@ public final class RowWriter {
     private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
         @Override
         public byte @Nullable [] lockLatest(TableDef table, byte[] key) {
-            statement.lock(LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
             byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
             if (own != null) {
                 return own == WriteSet.DELETED ? null : own;
             }
             DatabaseVersion tip = statement.tip();
-            byte[] row = rowIn(tip, table, key);
+            byte[] row = statement.rowIn(tip, table, key);
             if (transaction.isolation() != IsolationLevel.READ_COMMITTED
-                    && !sameVersion(rowIn(view.version(), table, key), row)) {
+                    && !sameVersion(statement.rowIn(view.version(), table, key), row)) {
                 throw concurrentUpdate(table, key);
             }
-            if (row != null && !sameVersion(rowIn(statement.confirmed(), table, key), row)) {
+            if (row != null && !sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
                 transaction.advanceReadVersion(tip);
             }
             return row;
@@ -459,7 +452,7 @@ public final class RowWriter {
 
         @Override
         public void delete(TableDef table, byte[] key, byte[] row) {
-            deleteLocked(statement.currentTable(table), key, row, true);
+            deleteLocked(statement.currentTable(table), key, row);
         }
 
         @Override

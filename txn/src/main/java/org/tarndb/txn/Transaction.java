@@ -153,7 +153,7 @@ public final class Transaction {
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
-        state.beginStatement(description);
+        state.beginStatement(description, cancellation);
         Changes before = state.changes();
         ConstraintModes modesBefore = state.constraintModes();
 
@@ -217,7 +217,7 @@ public final class Transaction {
         }
         state.restoreChanges(savepoint.changes());
         state.setConstraintModes(savepoint.constraintModes());
-        context.locks.releaseAfter(state.owner(), savepoint.lockCount());
+        state.releaseLocksAfter(savepoint.lockCount());
         state.trimMemory();
     }
 
@@ -259,7 +259,11 @@ public final class Transaction {
 
     private void awaitConfirmed(PendingCommit commit, boolean own) {
         if (own) {
-            commit.awaitConfirmed(context.env.waits());
+            try {
+                commit.awaitConfirmed(context.env.waits());
+            } finally {
+                commit.releaseWhenDecided();
+            }
         } else {
             commit.awaitConfirmedForReader(context.env.waits());
         }

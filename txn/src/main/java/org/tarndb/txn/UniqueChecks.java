@@ -2,15 +2,13 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -31,7 +29,7 @@ final class UniqueChecks {
     private final TransactionState transaction;
     private final ReadView view;
     private final RunningStatement statement;
-    private final List<AddedKey> addedKeys = new ArrayList<>(0);
+    private @Nullable SpillQueue<IndexEntries> addedKeys;
 
     UniqueChecks(ReadView view, RunningStatement statement) {
         this.transaction = statement.transaction();
@@ -39,33 +37,39 @@ final class UniqueChecks {
         this.statement = statement;
     }
 
-    void add(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {
-        addedKeys.add(new AddedKey(table, index, key, rowKey));
+    void add(IndexEntries index, byte[] key, byte[] rowKey) {
+        if (addedKeys == null) {
+            addedKeys = statement.newQueue();
+        }
+        addedKeys.add(index, key, rowKey);
     }
 
     boolean isEmpty() {
-        return addedKeys.isEmpty();
+        return addedKeys == null || addedKeys.isEmpty();
     }
 
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
-        for (AddedKey added : addedKeys) {
-            statement.cancellation().throwIfCancelled();
-            Tree<byte[]> own = transaction.changes().writeSet().changesOf(added.table.id());
-            byte[] row = own.get(added.rowKey);
-            if (row == null || row == WriteSet.DELETED || !Arrays.equals(added.index.keyIfComputable(row), added.key)) {
-                continue; // The statement has since changed the row again.
-            }
+        if (addedKeys != null) {
+            addedKeys.drain(item -> check(new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1))));
+        }
+    }
+
+    private void check(AddedKey added) {
+        statement.cancellation().throwIfCancelled();
+        SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
+        byte[] row = own.get(added.rowKey);
+        // The statement may have changed the row again.
+        if (row != null && row != WriteSet.DELETED && Arrays.equals(added.index.keyIfComputable(row), added.key)) {
             checkOwn(added, own);
             checkOthers(added, own);
         }
-        addedKeys.clear();
     }
 
     /** Returns the key of the row that has a unique key in the write set or in the tip, or null. Does not wait. */
     byte @Nullable [] findHolder(TableDef table, IndexEntries index, byte[] key) {
         byte[] noRow = {};
-        Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
+        SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         byte[] holder = own.isEmpty()
                 ? null
                 : DuplicateKeys.findDuplicate(
@@ -73,7 +77,7 @@ final class UniqueChecks {
         return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
-    private void checkOwn(AddedKey added, Tree<byte[]> own) {
+    private void checkOwn(AddedKey added, SortedStore own) {
         if (own.size() > 1) {
             SortedStore entries = transaction.writeSetIndexes().computableEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
@@ -83,7 +87,7 @@ final class UniqueChecks {
         }
     }
 
-    private void checkOthers(AddedKey added, Tree<byte[]> own) {
+    private void checkOthers(AddedKey added, SortedStore own) {
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] holder = findConflict(tip, added, own);
@@ -91,14 +95,14 @@ final class UniqueChecks {
                 advanceIfFreed(tip, added, own);
                 return;
             }
-            byte[] row = RowWriter.rowIn(tip, added.table, holder);
+            byte[] row = statement.rowIn(tip, added.table, holder);
             if (row != null && isConfirmed(added, holder, row)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, row);
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
             }
             statement.awaitDecided(tip);
             // Check the row directly: beyond a build cursor it has no index entry, and it has now left the limbo.
-            byte[] now = RowWriter.rowIn(statement.tip(), added.table, holder);
+            byte[] now = statement.rowIn(statement.tip(), added.table, holder);
             if (now != null && sameVersion(now, row) && isConfirmed(added, holder, now)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, now);
                 throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key, holder);
@@ -107,7 +111,7 @@ final class UniqueChecks {
     }
 
     /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
-    private void advanceIfFreed(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
+    private void advanceIfFreed(DatabaseVersion tip, AddedKey added, SortedStore own) {
         DatabaseVersion confirmed = statement.confirmed();
         if (confirmed.csn() < tip.csn() && findInIndex(confirmed, added, own) != null) {
             transaction.advanceReadVersion(tip);
@@ -115,11 +119,11 @@ final class UniqueChecks {
     }
 
     private boolean isConfirmed(AddedKey added, byte[] holder, byte[] row) {
-        return sameVersion(RowWriter.rowIn(statement.confirmed(), added.table, holder), row);
+        return sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
     }
 
     /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
-    private byte @Nullable [] findConflict(DatabaseVersion tip, AddedKey added, Tree<byte[]> own) {
+    private byte @Nullable [] findConflict(DatabaseVersion tip, AddedKey added, SortedStore own) {
         byte[] holder = findInIndex(tip, added, own);
         return holder != null || added.index.index().isActive()
                 ? holder
@@ -129,7 +133,7 @@ final class UniqueChecks {
                         .findPreparedDuplicate(added.table, added.index, added.key, added.rowKey, own);
     }
 
-    private byte @Nullable [] findInIndex(DatabaseVersion version, AddedKey added, Tree<byte[]> own) {
+    private byte @Nullable [] findInIndex(DatabaseVersion version, AddedKey added, SortedStore own) {
         Cursor<byte[]> entries = entries(version, added).lookup(added.key);
         while (entries.next()) {
             byte[] holder = added.index.rowKey(entries);
@@ -142,7 +146,7 @@ final class UniqueChecks {
 
     private SortedStore entries(DatabaseVersion database, AddedKey added) {
         long indexId = added.index.index().id();
-        if (transaction.changes().isRewritten(added.table.id())) {
+        if (transaction.changes().writeSet().isTruncated(added.table.id())) {
             return SortedStore.empty(); // All rows are in the write set.
         }
         TableVersion table = database.table(added.table.id());

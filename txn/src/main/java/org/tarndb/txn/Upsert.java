@@ -105,7 +105,7 @@ public final class Upsert {
                 writer.insert(table, row);
                 return null;
             }
-            keys.forEach(key -> statement.lock(key.lock, LockMode.EXCLUSIVE));
+            keys.forEach(key -> statement.lockKey(table, key.lock, LockMode.EXCLUSIVE));
             locked = keys;
         }
     }
@@ -136,8 +136,7 @@ public final class Upsert {
     }
 
     private boolean holdsAll(List<Key> keys) {
-        return keys.stream()
-                .allMatch(key -> transaction.context().locks.holds(transaction.owner(), key.lock, LockMode.EXCLUSIVE));
+        return keys.stream().allMatch(key -> statement.holdsKey(table, key.lock, LockMode.EXCLUSIVE));
     }
 
     private @Nullable Conflict findConflict(List<Key> keys, int lockCount) {
@@ -147,7 +146,8 @@ public final class Upsert {
                 continue;
             }
             releaseAfter(lockCount);
-            statement.lock(
+            statement.lockKey(
+                    table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
                     forUpdate ? LockMode.EXCLUSIVE : LockMode.SHARED);
             byte[] row = newest(holder);
@@ -175,7 +175,7 @@ public final class Upsert {
 
     private byte @Nullable [] newest(byte[] key) {
         byte[] own = written(key);
-        return own == null ? RowWriter.rowIn(statement.tip(), table, key) : own == WriteSet.DELETED ? null : own;
+        return own == null ? statement.rowIn(statement.tip(), table, key) : own == WriteSet.DELETED ? null : own;
     }
 
     private byte @Nullable [] written(byte[] key) {
@@ -195,7 +195,7 @@ public final class Upsert {
             if (!sameVersion(snapshot.get(key), row)) {
                 throw RowWriter.concurrentUpdate(table, key);
             }
-        } else if (!sameVersion(RowWriter.rowIn(statement.confirmed(), table, key), row)) {
+        } else if (!sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
             transaction.advanceReadVersion(statement.tip());
         }
         return new Conflict(key, row);

@@ -28,9 +28,14 @@ public final class ByteReader {
 
     /** Creates a reader over the concatenation of the parts. {@code source} describes the data in error messages. */
     public ByteReader(List<byte[]> parts, String source) {
+        this(parts, parts.stream().mapToLong(bytes -> bytes.length).sum(), source);
+    }
+
+    /** Creates a reader over parts of a known total size in bytes. It accesses each part once, in order. */
+    public ByteReader(List<byte[]> parts, long size, String source) {
         this.parts = parts;
         this.source = source;
-        this.size = parts.stream().mapToLong(bytes -> bytes.length).sum();
+        this.size = size;
     }
 
     public int getByte() {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -126,5 +127,11 @@ public final class ByteWriter {
         }
         System.arraycopy(part, 0, bytes, offset, length);
         return bytes;
+    }
+
+    /** Removes the parts that are full from the output, and passes them to the sink in order. */
+    public void drainTo(Consumer<byte[]> sink) {
+        fullParts.forEach(sink);
+        fullParts.clear();
     }
 }

@@ -60,10 +60,14 @@ public final class RowLayout implements RowReader {
      * Returns a copy of a row that ends with the ID of the transaction that writes it. Like PostgreSQL's {@code xmin},
      * the stamp distinguishes versions of a row that have the same values.
      */
-    public byte[] stamp(byte[] row, long epoch, long number) {
+    public byte[] stamp(byte[] row, long epoch, long number, long statement) {
         int end = valuesEnd(row);
-        byte[] stamped = Arrays.copyOf(row, end + Varint.size(epoch) + Varint.size(number));
-        Varint.put(stamped, Varint.put(stamped, end, epoch), number);
+        byte[] stamped = Arrays.copyOf(
+                row, end + Varint.size(epoch) + Varint.size(number) + (statement == 0 ? 0 : Varint.size(statement)));
+        int position = Varint.put(stamped, Varint.put(stamped, end, epoch), number);
+        if (statement != 0) {
+            Varint.put(stamped, position, statement);
+        }
         return stamped;
     }
 

@@ -115,6 +115,7 @@ public final class JournalReader implements AutoCloseable {
         return csn;
     }
 
+    /** Returns the current record, which has been verified completely and is valid until {@link #next}. */
     public JournalRecord record() {
         return record;
     }
@@ -143,8 +144,9 @@ public final class JournalReader implements AutoCloseable {
             return false;
         }
         checkOrder(reader, frame);
-        List<byte[]> parts = new ArrayList<>();
-        parts.add(frame.payload());
+        List<Long> offsets = new ArrayList<>();
+        offsets.add(offset);
+        long sizeBytes = frame.payload().length;
         Frame last = frame;
         while (!last.has(JournalLayout.FLAG_LAST)) {
             Frame continuation = reader.frameAt(last.endOffset());
@@ -157,15 +159,26 @@ public final class JournalReader implements AutoCloseable {
                     || continuation.csn() != frame.csn()) {
                 throw FileErrors.corruptedAt(reader.name().path(), last.endOffset(), "invalid continuation frame");
             }
-            parts.add(continuation.payload());
+            offsets.add(last.endOffset());
+            sizeBytes += continuation.payload().length;
             last = continuation;
         }
         csn = frame.csn();
         lastCsn = csn;
         forcedTo = last.syncedTo();
-        record = JournalRecord.ofParts(parts);
+        record = offsets.size() == 1
+                ? JournalRecord.of(frame.payload())
+                : JournalRecord.ofFile(offsets, sizeBytes, at -> payloadAt(reader, at));
         offset = last.endOffset();
         return true;
+    }
+
+    private static byte[] payloadAt(SegmentReader reader, long frameOffset) {
+        Frame frame = reader.frameAt(frameOffset);
+        if (frame == null) {
+            throw FileErrors.corruptedAt(reader.name().path(), frameOffset, "frame changed after it was verified");
+        }
+        return frame.payload();
     }
 
     private void checkOrder(SegmentReader reader, Frame frame) {

@@ -1,8 +1,10 @@
 package org.tarndb.storage.journal;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -14,6 +16,11 @@ public final class JournalRecord {
 
     private final List<byte[]> parts;
     private final long sizeBytes;
+
+    private JournalRecord(List<byte[]> parts, long sizeBytes) {
+        this.parts = parts;
+        this.sizeBytes = sizeBytes;
+    }
 
     private JournalRecord(List<byte[]> parts) {
         long size = 0;
@@ -44,7 +51,24 @@ public final class JournalRecord {
         return new JournalRecord(parts);
     }
 
-    /** Returns the parts. The list is never empty. */
+    /** Creates a record whose parts stay in a file and are read on each access. */
+    static JournalRecord ofFile(List<Long> offsets, long sizeBytes, LongFunction<byte[]> reader) {
+        return new JournalRecord(
+                new AbstractList<>() {
+                    @Override
+                    public byte[] get(int index) {
+                        return reader.apply(offsets.get(index));
+                    }
+
+                    @Override
+                    public int size() {
+                        return offsets.size();
+                    }
+                },
+                sizeBytes);
+    }
+
+    /** Returns at least one part. A large record reads a part on each access, which can fail with IO_ERROR. */
     public List<byte[]> parts() {
         return parts;
     }

@@ -33,6 +33,12 @@ record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
         return entries * (ENTRY_BYTES + VALUE_BYTES) + contentBytes;
     }
 
+    Memtable put(byte[] key, byte[] value) {
+        return new Memtable(
+                tree.put(key, value),
+                heapBytes + entryBytes(key.length, value) - entryBytes(key.length, tree.get(key)));
+    }
+
     boolean isEmpty() {
         return tree.isEmpty();
     }

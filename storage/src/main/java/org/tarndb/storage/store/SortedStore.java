@@ -125,6 +125,19 @@ public final class SortedStore {
     }
 
     public SortedStore put(byte[] key, byte[] value) {
+        Representation current = representation;
+        if (!current.stack().layered && current.stack().successor() == null) {
+            // An editor leaves room for more entries in the nodes that it copies, which a single change would waste.
+            Memtable changed = current.memtable().put(key, value);
+            return changed.tree() == current.memtable().tree()
+                    ? this
+                    : new SortedStore(
+                            this == EMPTY
+                                    ? Representation.onHeap(changed)
+                                    : new Representation(changed, current.stack()),
+                            changed.tree().size());
+        }
+
         StoreEditor editor = edit();
         editor.put(key, value);
         return editor.build();
@@ -197,8 +210,9 @@ public final class SortedStore {
     public long heapBytes() {
         Representation current = representation;
         long bytes = current.memtable().heapBytes();
-        for (Layer layer : current.stack().layers()) {
-            bytes += layer instanceof Memtable frozen ? frozen.heapBytes() : 0;
+        List<Layer> layers = current.stack().layers();
+        for (int i = 0; i < layers.size(); i++) {
+            bytes += layers.get(i) instanceof Memtable frozen ? frozen.heapBytes() : 0;
         }
         return bytes;
     }

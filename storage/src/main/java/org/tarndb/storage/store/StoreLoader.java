@@ -1,6 +1,7 @@
 package org.tarndb.storage.store;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunWriter;
@@ -78,6 +79,16 @@ public final class StoreLoader implements AutoCloseable {
     /** Ends the input and returns a store with the changes applied. May be called for several stores. */
     public SortedStore buildOver(SortedStore lower) {
         return lower.with(finish(), size);
+    }
+
+    /**
+     * Ends the input and returns a function like {@link #buildOver}. If the loader has switched to runs, the function
+     * accesses no file and its cost does not depend on the number of changes.
+     */
+    public UnaryOperator<SortedStore> buildLayer() {
+        List<? extends Layer> layers = finish();
+        long added = size;
+        return lower -> lower.size() + added == 0 ? SortedStore.empty() : lower.with(layers, added);
     }
 
     private List<? extends Layer> finish() {

@@ -55,7 +55,12 @@ public final class StoreSpace {
     }
 
     public StoreLoader loader() {
-        return new StoreLoader(this, privateHeapBytes());
+        return loader(privateHeapBytes());
+    }
+
+    /** Returns a loader that, in a space on disk, switches to runs above the specified heap size. */
+    public StoreLoader loader(long maxHeapBytes) {
+        return new StoreLoader(this, isOnDisk() ? maxHeapBytes : Long.MAX_VALUE);
     }
 
     /** Returns the heap size above which a store that is not installed in a version moves to runs. */

@@ -3,6 +3,7 @@ package org.tarndb.txn.commit;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
 
 /**
@@ -61,5 +62,10 @@ public class ActiveTransaction {
                         ErrorCode.DEPENDENCY_ROLLED_BACK,
                         "transaction read changes that were rolled back: " + cause.primaryMessage())
                 .withHint("Retry the transaction.");
+    }
+
+    /** Returns the space that committing a spilled write set needs. */
+    public SortSpace sorts() {
+        return SortSpace.HEAP;
     }
 }

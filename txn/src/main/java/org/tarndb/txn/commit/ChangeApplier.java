@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -21,15 +20,16 @@ import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
 
-/** Applies a transaction's changes to a database version: first the catalog changes, then the row changes. */
+/** Applies a transaction's changes to a database version: truncations, then catalog changes, then row changes. */
 public final class ChangeApplier {
     private final Changes changes;
-    /** Null to skip uniqueness checks. */
+    /** Null on a follower, which neither checks uniqueness nor builds indexes here. */
     private final @Nullable KeyGuard guard;
-    /** Null to leave indexes without prebuilt entries incomplete. */
-    private final @Nullable SortSpace sorts;
 
-    private ChangeApplier(Changes changes, @Nullable KeyGuard guard, @Nullable SortSpace sorts) {
+    private final SortSpace sorts;
+    private Runnable cancellationCheck = () -> {};
+
+    private ChangeApplier(Changes changes, @Nullable KeyGuard guard, SortSpace sorts) {
         this.changes = changes;
         this.guard = guard;
         this.sorts = sorts;
@@ -63,12 +63,34 @@ public final class ChangeApplier {
      * Applies changes that a leader has committed. Leaves the building of indexes to the background, and does not check
      * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
      */
-    public static DatabaseVersion replay(DatabaseVersion base, Changes changes) {
-        return new ChangeApplier(changes, null, null).applyTo(base, Map.of());
+    public static DatabaseVersion replay(DatabaseVersion base, Changes changes, SortSpace sorts) {
+        return new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
+    }
+
+    /** Returns one table as a commit would leave it, or throws the error that its rows would cause. */
+    public static TableVersion preview(
+            DatabaseVersion base, Changes changes, long tableId, SortSpace sorts, Runnable cancellationCheck) {
+        ChangeApplier applier = new ChangeApplier(changes.retainRows(id -> id == tableId), KeyGuard.NONE, sorts);
+        applier.cancellationCheck = cancellationCheck;
+        return requireTable(applier.applyTo(base, Map.of()), tableId);
+    }
+
+    /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
+    private DatabaseVersion truncate(DatabaseVersion base) {
+        DatabaseVersion version = base;
+        WriteSet writeSet = changes.writeSet();
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table =
+                    writeSet.isTruncated(writeSet.tableId(i)) ? base.catalog().table(writeSet.tableId(i)) : null;
+            if (table != null) {
+                version = version.withTable(table.id(), emptyTable(table));
+            }
+        }
+        return version;
     }
 
     private DatabaseVersion applyTo(DatabaseVersion base, Map<Long, PrefetchedRows> prefetched) {
-        DatabaseVersion version = base;
+        DatabaseVersion version = truncate(base);
         for (CatalogChange change : changes.catalogChanges()) {
             version = apply(version, change);
         }
@@ -76,22 +98,24 @@ public final class ChangeApplier {
         WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            Tree<byte[]> rows = writeSet.changes(i);
+            SortedStore rows = writeSet.changes(i);
             TableDef table = version.catalog().table(writeSet.tableId(i));
             if (rows.isEmpty() || (table == null && isDropped(changes, writeSet.tableId(i)))) {
                 continue;
             }
             if (table == null) {
-                throw new TarnException(
-                        ErrorCode.SCHEMA_CHANGED, "a table modified by this transaction was dropped concurrently");
+                throw tableDroppedError();
             }
             TableVersion before = version.table(table.id());
             if (before == null) {
                 throw TarnException.internal("table " + table + " is in the catalog but not in the version");
             }
-            version = version.withTable(
-                    table.id(),
-                    RowChangeApplier.apply(table, before, rows, builtIndexIds, guard, prefetched.get(table.id())));
+            version = rows.hasRuns()
+                    ? new SpilledRows(table.id(), rows, guard != null, sorts, cancellationCheck).prepare(version)
+                    : version.withTable(
+                            table.id(),
+                            RowChangeApplier.apply(
+                                    table, before, rows, builtIndexIds, guard, prefetched.get(table.id())));
         }
         return version;
     }
@@ -105,7 +129,12 @@ public final class ChangeApplier {
         }
     }
 
-    private static boolean isDropped(Changes changes, long tableId) {
+    static TarnException tableDroppedError() {
+        return new TarnException(
+                ErrorCode.SCHEMA_CHANGED, "a table modified by this transaction was dropped concurrently");
+    }
+
+    static boolean isDropped(Changes changes, long tableId) {
         return changes.catalogChanges().contains(new CatalogChange.DropTable(tableId));
     }
 
@@ -126,10 +155,7 @@ public final class ChangeApplier {
                     table.withIndex(
                             index.isActive() ? build(catalog, index, table) : IndexVersion.startBuild(index.id())));
         }
-        if (change instanceof CatalogChange.AlterTable alter && alter.isRewrite()) {
-            TableDef table = catalog.table(alter.tableId());
-            return table == null ? changed : changed.withTable(table.id(), emptyTable(table));
-        }
+
         if (change instanceof CatalogChange.ActivateIndex activate) {
             return changed.withTable(activate.index().tableId(), activateIndex(version, activate.index()));
         }
@@ -178,7 +204,7 @@ public final class ChangeApplier {
     private TableVersion activateIndex(DatabaseVersion version, IndexDef index) {
         TableVersion table = requireTable(version, index.tableId());
         IndexVersion building = table.index(index.id());
-        IndexVersion local = building != null && (building.isComplete() || sorts == null)
+        IndexVersion local = building != null && (building.isComplete() || guard == null)
                 ? building
                 : build(version.catalog(), index, table);
         return index.isReplacement()
@@ -194,14 +220,14 @@ public final class ChangeApplier {
         if (built != null) {
             return new IndexVersion(index.id(), built, BuildCursor.END);
         }
-        if (sorts == null) {
+        if (guard == null) {
             return IndexVersion.startBuild(index.id());
         }
         TableDef def = catalog.table(index.tableId());
         if (def == null) {
             throw TarnException.internal("index " + index.name() + " has no table");
         }
-        Tree<byte[]> changed = changes.writeSet().changesOf(index.tableId());
+        SortedStore changed = changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
                 def.entries(index), table.rows(), changed, sorts, SortSpace.defaultBytes(), () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
@@ -89,12 +90,9 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
         return changed;
     }
 
-    /** Returns whether the table is rewritten, in which case all of its rows are in the write set. */
-    public boolean isRewritten(long tableId) {
-        return catalogChanges.stream()
-                .anyMatch(change -> change instanceof CatalogChange.AlterTable alter
-                        && alter.tableId() == tableId
-                        && alter.isRewrite());
+    /** Returns a copy with the changed rows of only the selected table IDs. */
+    Changes retainRows(LongPredicate retained) {
+        return withWriteSet(writeSet.retainRows(retained));
     }
 
     /** Returns the IDs of the indexes that are created or rebuilt. */
@@ -116,14 +114,10 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
         if (!catalog.hasTemporarySchemas()) {
             return this;
         }
-        WriteSet durable = WriteSet.EMPTY;
-        for (int i = 0; i < writeSet.tableCount(); i++) {
-            TableDef table = catalog.table(writeSet.tableId(i));
-            if (table != null && !table.name().isTemporary()) {
-                durable = durable.with(table.id(), writeSet.changes(i));
-            }
-        }
-        return withWriteSet(durable);
+        return retainRows(tableId -> {
+            TableDef table = catalog.table(tableId);
+            return table != null && !table.name().isTemporary();
+        });
     }
 
     public boolean isEmpty() {

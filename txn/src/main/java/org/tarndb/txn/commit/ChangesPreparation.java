@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -7,8 +9,10 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
@@ -22,6 +26,9 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * A large one is applied to the tip outside the latch and then
  * {@linkplain Rebase rebased} under it, so that it does not stall other commits. A serializable transaction's read set
  * is likewise validated outside the latch first, and under it only against the commits prepared in between.
+ *
+ * <p>Changes that have spilled become {@linkplain SpilledRows layers of runs} outside the latch, which are only linked
+ * into the tip under it. The record of such a transaction is in a temporary file.
  */
 final class ChangesPreparation implements Preparation {
     /** The largest write set that is applied under the latch, which takes about 0.1 ms. */
@@ -33,7 +40,13 @@ final class ChangesPreparation implements Preparation {
     /** The number of rounds that rebase tables with runs only outside the latch. */
     private static final int ROUNDS_WITHOUT_READS = 8;
 
+    /** The changes without the spilled rows. */
     private final Changes changes;
+
+    private final WriteSet allRows;
+    private final List<SpilledRows> spilled = new ArrayList<>(0);
+    private final SortSpace sorts;
+    private final @Nullable RecordSpool spool;
     private final Durability durability;
     private final @Nullable TransactionId id;
 
@@ -41,7 +54,7 @@ final class ChangesPreparation implements Preparation {
     /** The catalog whose foreign keys the changes were checked against, or null to ignore newly added keys. */
     private final @Nullable Catalog checkedCatalog;
 
-    private final @Nullable JournalRecord record;
+    private @Nullable JournalRecord record;
     private final boolean small;
     /** The index entries of a large write set, computed outside the latch. */
     private @Nullable WriteSetIndexes entries;
@@ -54,12 +67,17 @@ final class ChangesPreparation implements Preparation {
 
     private ChangesPreparation(
             CommitPipeline pipeline,
-            Changes changes,
+            Changes all,
             Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             @Nullable Catalog checkedCatalog) {
-        this.changes = changes;
+        this.allRows = all.writeSet();
+        this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
+        this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
+        this.changes = spool == null
+                ? all
+                : all.retainRows(tableId -> !allRows.changesOf(tableId).hasRuns());
         this.durability = durability;
         this.reads = reads;
         this.checkedCatalog = checkedCatalog;
@@ -68,10 +86,16 @@ final class ChangesPreparation implements Preparation {
                 && (changes.catalogChanges().isEmpty() || !writesRuns(pipeline.tip(), null));
         this.id = transaction == null ? null : transaction.id();
 
-        this.record = pipeline.isJournaled()
-                ? CommitRecord.encode(
-                        new JournalEntry(id, changes.durablePart(pipeline.tip().catalog())))
-                : null;
+        for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
+            if (allRows.changes(i).hasRuns() && !ChangeApplier.isDropped(all, allRows.tableId(i))) {
+                spilled.add(new SpilledRows(
+                        allRows.tableId(i),
+                        allRows.changes(i),
+                        true,
+                        sorts,
+                        transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled));
+            }
+        }
     }
 
     static PendingCommit prepare(
@@ -83,19 +107,53 @@ final class ChangesPreparation implements Preparation {
             @Nullable Catalog checkedCatalog) {
         ChangesPreparation preparation =
                 new ChangesPreparation(pipeline, changes, durability, transaction, reads, checkedCatalog);
+        try {
+            preparation.encode(pipeline, changes);
+            return preparation.run(pipeline, transaction);
+        } catch (RuntimeException | Error e) {
+            preparation.release();
+            throw e;
+        }
+    }
+
+    private void encode(CommitPipeline pipeline, Changes all) {
+        if (pipeline.isJournaled()) {
+            JournalEntry entry =
+                    new JournalEntry(id, all.durablePart(pipeline.tip().catalog()));
+            record = spool == null ? CommitRecord.encode(entry) : CommitRecord.encodeTo(entry, spool);
+        }
+    }
+
+    private void prepareSpilled(DatabaseVersion tip) {
+        computeEntries(tip);
+        DatabaseVersion defined = ChangeApplier.apply(tip, changes.retainRows(tableId -> false), KeyGuard.NONE);
+        spilled.forEach(rows -> rows.prepare(defined));
+    }
+
+    @Override
+    public void release() {
+        if (spool != null) {
+            spool.close();
+        }
+    }
+
+    private PendingCommit run(CommitPipeline pipeline, @Nullable ActiveTransaction transaction) {
         for (int round = 0; ; round++) {
-            preparation.lastRound = round == MAX_ROUNDS;
-            preparation.mayReadRuns = round >= ROUNDS_WITHOUT_READS;
+            if (!spilled.isEmpty()) {
+                prepareSpilled(pipeline.tip());
+            }
+            lastRound = round >= MAX_ROUNDS;
+            mayReadRuns = round >= ROUNDS_WITHOUT_READS;
             if (reads != null) {
                 reads.validate(pipeline.tip());
             }
-            if (preparation.small && changes.catalogChanges().isEmpty()) {
-                preparation.prefetch(pipeline.tip(), transaction);
-            } else if (!preparation.small && !preparation.lastRound) {
-                preparation.applyOutsideLatch(pipeline);
+            if (small && changes.catalogChanges().isEmpty()) {
+                prefetch(pipeline.tip(), transaction);
+            } else if (!small && !lastRound) {
+                applyOutsideLatch(pipeline);
             }
             try {
-                return pipeline.prepare(preparation, transaction);
+                return pipeline.prepare(this, transaction);
             } catch (TipMovedException e) {
                 // Retry from the current tip.
                 continue;
@@ -140,9 +198,9 @@ final class ChangesPreparation implements Preparation {
 
     /** Precomputes the entries that later commits search under the latch while a unique index is being built. */
     private WriteSetIndexes computeEntries(DatabaseVersion tip) {
-        WriteSetIndexes computed = entries == null ? new WriteSetIndexes() : entries;
+        WriteSetIndexes computed = entries == null ? new WriteSetIndexes(sorts, () -> {}) : entries;
         entries = computed;
-        WriteSet writeSet = changes.writeSet();
+        WriteSet writeSet = allRows;
         Catalog catalog = changes.applyTo(tip.catalog());
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
@@ -161,6 +219,17 @@ final class ChangesPreparation implements Preparation {
     public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
         requireNoLateForeignKeys(tip);
         validate(tip);
+        DatabaseVersion version = applyHeapChanges(tip, guard);
+        for (int i = 0; i < spilled.size(); i++) {
+            version = spilled.get(i).applyTo(version, !lastRound);
+            if (version == null) {
+                throw new TipMovedException();
+            }
+        }
+        return version;
+    }
+
+    private DatabaseVersion applyHeapChanges(DatabaseVersion tip, KeyGuard guard) {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         WriteSetIndexes ownEntries = entries;
@@ -184,8 +253,7 @@ final class ChangesPreparation implements Preparation {
         Catalog checked = checkedCatalog;
         if (checked != null
                 && checked != tip.catalog()
-                && !LateForeignKeys.between(checked, tip.catalog(), changes.writeSet())
-                        .isEmpty()) {
+                && !LateForeignKeys.between(checked, tip.catalog(), allRows).isEmpty()) {
             throw new LateForeignKeys.AddedException();
         }
     }
@@ -223,7 +291,7 @@ final class ChangesPreparation implements Preparation {
 
     @Override
     public WriteSet writeSet() {
-        return changes.writeSet();
+        return allRows;
     }
 
     /** Signals that the tip changed too much since the work done outside the latch. */

@@ -22,9 +22,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
@@ -432,7 +432,7 @@ public final class CommitPipeline implements Journal.Listener {
      * @return the row key of the conflicting row, or null
      */
     public byte @Nullable [] findPreparedDuplicate(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges) {
+            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
         List<PendingCommit> prepared = new ArrayList<>();
         DatabaseVersion version;
         latch.lock();
@@ -451,7 +451,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
         IndexEntries currentIndex = current.entries(def);
         for (PendingCommit commit : prepared) {
-            Tree<byte[]> written = commit.writeSet().changesOf(table.id());
+            SortedStore written = commit.writeSet().changesOf(table.id());
             if (written.isEmpty()) {
                 continue;
             }
@@ -470,7 +470,7 @@ public final class CommitPipeline implements Journal.Listener {
     }
 
     private void checkPreparedKeys(
-            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges) {
+            TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges) {
         byte[] holder = findPreparedDuplicate(table, index, key, rowKey, ownChanges);
         if (holder != null) {
             throw DuplicateKeys.uniqueViolation(table, index, key, holder);

@@ -4,18 +4,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.journal.RecordSpool;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -25,7 +31,7 @@ import org.tarndb.txn.view.WriteSet;
  * recorded.
  */
 public final class CommitRecord {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
     // Record kinds.
     private static final int COMMIT = 1;
@@ -71,22 +77,27 @@ public final class CommitRecord {
 
     /** Encodes an entry in bounded parts, so that a large transaction does not need one large array. */
     public static JournalRecord encode(JournalEntry entry) {
-        ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
-        writer.putByte(VERSION);
-        write(writer.putByte(COMMIT), entry);
-        return JournalRecord.ofParts(writer.toParts());
+        return JournalRecord.ofParts(encode(entry, writer -> {}));
     }
 
-    private static void write(ByteWriter writer, JournalEntry commit) {
-        TransactionId id = commit.id();
-        writer.putByte(id == null ? 0 : HAS_ID);
+    /** Encodes an entry into a temporary file. Throws DISK_FULL or IO_ERROR. */
+    static JournalRecord encodeTo(JournalEntry entry, RecordSpool spool) {
+        encode(entry, writer -> writer.drainTo(spool::add)).forEach(spool::add);
+        return spool.record();
+    }
+
+    private static List<byte[]> encode(JournalEntry entry, Consumer<ByteWriter> afterRow) {
+        ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
+        TransactionId id = entry.id();
+        writer.putByte(VERSION).putByte(COMMIT).putByte(id == null ? 0 : HAS_ID);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
         }
-        write(writer, commit.changes());
+        write(writer, entry.changes(), afterRow);
+        return writer.toParts();
     }
 
-    private static void write(ByteWriter writer, Changes changes) {
+    private static void write(ByteWriter writer, Changes changes, Consumer<ByteWriter> afterRow) {
         writer.putVarint(changes.catalogChanges().size());
         for (CatalogChange change : changes.catalogChanges()) {
             write(writer, change);
@@ -94,7 +105,9 @@ public final class CommitRecord {
         WriteSet writeSet = changes.writeSet();
         writer.putVarint(writeSet.tableCount());
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            writer.putVarint(writeSet.tableId(i)).putVarint(writeSet.changes(i).size());
+            writer.putVarint(writeSet.tableId(i))
+                    .putBoolean(writeSet.isTruncated(writeSet.tableId(i)))
+                    .putVarint(writeSet.changes(i).size());
             Cursor<byte[]> rows = writeSet.changes(i).cursor(KeyRange.all());
             while (rows.next()) {
                 boolean deleted = rows.value() == WriteSet.DELETED;
@@ -102,6 +115,7 @@ public final class CommitRecord {
                 if (!deleted) {
                     writer.putBytes(rows.value());
                 }
+                afterRow.accept(writer);
             }
         }
     }
@@ -113,24 +127,29 @@ public final class CommitRecord {
      * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN
      */
     public static JournalEntry decode(JournalRecord record, String source) {
-        ByteReader reader = new ByteReader(record.parts(), source);
+        return decode(record, source, Catalog.empty(), SortSpace.HEAP);
+    }
+
+    /** Decodes the record that follows a catalog, and spills a large write set. Also throws DISK_FULL or IO_ERROR. */
+    public static JournalEntry decode(JournalRecord record, String source, Catalog catalog, SortSpace sorts) {
+        ByteReader reader = new ByteReader(record.parts(), record.sizeBytes(), source);
         reader.requireVersion(VERSION);
         int kind = reader.getByte();
         if (kind != COMMIT) {
             throw reader.corruptionError("unknown record kind " + kind);
         }
-        JournalEntry entry = readCommit(reader);
+        JournalEntry entry = readCommit(reader, catalog, sorts);
         reader.requireEnd();
         return entry;
     }
 
-    private static JournalEntry readCommit(ByteReader reader) {
+    private static JournalEntry readCommit(ByteReader reader, Catalog catalog, SortSpace sorts) {
         int flags = reader.getByte();
         if ((flags & ~HAS_ID) != 0) {
             throw reader.corruptionError("unknown commit flags " + flags);
         }
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
-        return new JournalEntry(id, readChanges(reader));
+        return new JournalEntry(id, readChanges(reader, catalog, sorts));
     }
 
     private static TransactionId readId(ByteReader reader) {
@@ -142,7 +161,7 @@ public final class CommitRecord {
         return new TransactionId(epoch, number);
     }
 
-    private static Changes readChanges(ByteReader reader) {
+    private static Changes readChanges(ByteReader reader, Catalog catalog, SortSpace sorts) {
         List<CatalogChange> catalogChanges = new ArrayList<>();
         for (int i = reader.getCount(); i > 0; i--) {
             catalogChanges.add(readChange(reader));
@@ -150,15 +169,24 @@ public final class CommitRecord {
         WriteSet writeSet = WriteSet.EMPTY;
         for (int i = reader.getCount(); i > 0; i--) {
             long tableId = reader.getVarint();
-            writeSet = writeSet.with(tableId, readRows(reader));
+            if (reader.getBoolean()) {
+                writeSet = writeSet.truncate(tableId);
+            }
+            // DDL can change the engine. If a memory table receives runs, the next dump loads them.
+            TableDef table = catalogChanges.isEmpty() ? catalog.table(tableId) : null;
+            StoreSpace space = table == null
+                    ? sorts.stores().diskSpace(null)
+                    : sorts.stores().space(table);
+            try (StoreLoader rows = space.loader(2 * sorts.spillBytes() - writeSet.bytes())) {
+                writeSet = writeSet.with(tableId, readRows(reader, rows));
+            }
         }
         return new Changes(catalogChanges, writeSet, Map.of());
     }
 
-    private static Tree<byte[]> readRows(ByteReader reader) {
-        TreeBuilder<byte[]> rows = Tree.builder();
+    private static SortedStore readRows(ByteReader reader, StoreLoader rows) {
         byte[] last = null;
-        for (int i = reader.getCount(); i > 0; i--) {
+        for (long i = reader.getVarint(); i > 0; i--) {
             byte[] key = reader.getBytes();
             if (last != null && Arrays.compareUnsigned(last, key) >= 0) {
                 throw reader.corruptionError("row keys are not in order");

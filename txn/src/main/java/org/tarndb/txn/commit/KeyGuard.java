@@ -2,7 +2,7 @@ package org.tarndb.txn.commit;
 
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.store.SortedStore;
 
 /**
  * An additional uniqueness check for an index that is being built. Rows beyond the build cursor have no entries yet, so
@@ -19,5 +19,5 @@ public interface KeyGuard {
      * @param ownChanges the writer's changes to the table; these rows are ignored
      * @throws org.tarndb.storage.error.TarnException UNIQUE_VIOLATION
      */
-    void check(TableDef table, IndexEntries index, byte[] key, byte[] rowKey, Tree<byte[]> ownChanges);
+    void check(TableDef table, IndexEntries index, byte[] key, byte[] rowKey, SortedStore ownChanges);
 }

@@ -35,6 +35,7 @@ public final class PendingCommit {
     private volatile boolean cascadingRollback;
 
     private volatile boolean confirmed;
+    private volatile boolean abandoned;
 
     /** @param deadlines maps the time of the prepare to the committer's current deadline */
     PendingCommit(
@@ -137,6 +138,17 @@ public final class PendingCommit {
     private void decide() {
         decided.set();
         cancellableWaiters.forEach(Signal::set);
+        if (abandoned) {
+            preparation.release();
+        }
+    }
+
+    /** Deletes the commit's temporary files: now, or with the outcome if the committer has timed out. */
+    public void releaseWhenDecided() {
+        abandoned = true;
+        if (isDecided()) {
+            preparation.release();
+        }
     }
 
     /**

@@ -13,7 +13,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -29,7 +28,7 @@ final class PrefetchedRows {
     private final byte[] @Nullable [] oldRows;
     private final Set<Long> indexesWithUnusedKeys = new HashSet<>();
 
-    private PrefetchedRows(TableDef table, TableVersion version, Tree<byte[]> changes) {
+    private PrefetchedRows(TableDef table, TableVersion version, SortedStore changes) {
         this.table = table;
         this.version = version;
         this.oldRows = new byte[(int) changes.size()][];
@@ -48,10 +47,9 @@ final class PrefetchedRows {
     static Map<Long, PrefetchedRows> read(DatabaseVersion tip, WriteSet writeSet) {
         Map<Long, PrefetchedRows> tables = Map.of();
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            TableVersion version = tip.table(writeSet.tableId(i));
-            TableDef table =
-                    version != null && version.hasRuns() ? tip.catalog().table(writeSet.tableId(i)) : null;
-            if (version != null && table != null) {
+            TableVersion version = writeSet.baseIn(tip, writeSet.tableId(i));
+            TableDef table = version.hasRuns() ? tip.catalog().table(writeSet.tableId(i)) : null;
+            if (table != null) {
                 tables = tables.isEmpty() ? new HashMap<>(4) : tables;
                 tables.put(table.id(), new PrefetchedRows(table, version, writeSet.changes(i)));
             }
@@ -60,7 +58,7 @@ final class PrefetchedRows {
     }
 
     /** Returns whether the added keys differ from each other and from those of all rows outside the write set. */
-    private boolean areNewKeysUnused(IndexEntries index, Tree<byte[]> changes) {
+    private boolean areNewKeysUnused(IndexEntries index, SortedStore changes) {
         Set<ByteBuffer> keys = new HashSet<>();
         Cursor<byte[]> rows = changes.cursor(KeyRange.all());
         for (int i = 0; rows.next(); i++) {
@@ -76,7 +74,7 @@ final class PrefetchedRows {
         return true;
     }
 
-    private boolean isUsedByOtherRow(IndexEntries index, byte[] key, Tree<byte[]> changes) {
+    private boolean isUsedByOtherRow(IndexEntries index, byte[] key, SortedStore changes) {
         for (Cursor<byte[]> holders = entries(index.index().id()).lookup(key); holders.next(); ) {
             if (changes.get(index.rowKey(holders)) == null) {
                 return true;

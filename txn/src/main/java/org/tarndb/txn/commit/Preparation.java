@@ -50,4 +50,7 @@ public interface Preparation {
     default @Nullable WriteSetIndexes entries() {
         return null;
     }
+
+    /** Deletes the temporary files of the record, once the outcome is decided. May be called repeatedly. */
+    default void release() {}
 }

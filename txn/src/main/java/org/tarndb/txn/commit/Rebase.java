@@ -8,7 +8,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -73,7 +72,11 @@ final class Rebase {
             TableVersion from = base.table(tableId);
             TableVersion own = applied.table(tableId);
             TableVersion to = tip.table(tableId);
-            if (from != to && (from == null || own == null || to == null)) {
+            if (from != to
+                    && (from == null
+                            || own == null
+                            || to == null
+                            || changes.writeSet().isTruncated(tableId))) {
                 return null;
             }
             TableVersion merged = from == null || own == null || to == null || from == to
@@ -166,7 +169,7 @@ final class Rebase {
     }
 
     private void checkKeys(TableDef table, IndexEntries index, IndexVersion version, DiffCursor<byte[]> others) {
-        Tree<byte[]> own = changes.writeSet().changesOf(table.id());
+        SortedStore own = changes.writeSet().changesOf(table.id());
         SortedStore ownEntries = entries.computableEntries(index, own);
         while (others.next()) {
             byte[] row = others.after();

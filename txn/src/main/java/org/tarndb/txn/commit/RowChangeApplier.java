@@ -1,6 +1,7 @@
 package org.tarndb.txn.commit;
 
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -10,33 +11,30 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.EntryChange;
 import org.tarndb.txn.view.WriteSet;
 
 /**
  * Applies row changes to one table version and maintains its indexes: active indexes for all rows, and indexes being
- * built for rows up to the build cursor. Entries are removed before any are added, so a transaction can move a unique
- * key between rows.
+ * built for rows up to the build cursor. Uniqueness is checked after all changes, so a transaction can move a unique
+ * key between rows. Changes that have spilled are applied by {@link SpilledRows} instead.
  */
 final class RowChangeApplier {
     private final TableDef table;
     private final TableVersion before;
-    private final Tree<byte[]> changes;
+    private final SortedStore changes;
     private final Set<Long> builtIndexIds;
     private final @Nullable KeyGuard guard;
     private final @Nullable PrefetchedRows prefetched;
-    private final byte[][] keys;
-    private final byte[] @Nullable [] oldRows;
-    private final byte[] @Nullable [] newRows;
+    private final List<IndexUpdate> indexes = new ArrayList<>();
 
     private RowChangeApplier(
             TableDef table,
             TableVersion before,
-            Tree<byte[]> changes,
+            SortedStore changes,
             Set<Long> builtIndexIds,
             @Nullable KeyGuard guard,
             @Nullable PrefetchedRows prefetched) {
@@ -46,10 +44,9 @@ final class RowChangeApplier {
         this.builtIndexIds = builtIndexIds;
         this.guard = guard;
         this.prefetched = prefetched;
-        int count = Math.toIntExact(changes.size());
-        this.keys = new byte[count][];
-        this.oldRows = new byte[count][];
-        this.newRows = new byte[count][];
+        for (IndexEntries index : table.entries()) {
+            indexes.add(new IndexUpdate(index));
+        }
     }
 
     /**
@@ -64,121 +61,103 @@ final class RowChangeApplier {
     static TableVersion apply(
             TableDef table,
             TableVersion before,
-            Tree<byte[]> changes,
+            SortedStore changes,
             Set<Long> builtIndexIds,
             @Nullable KeyGuard guard,
             @Nullable PrefetchedRows prefetched) {
         RowChangeApplier applier = new RowChangeApplier(table, before, changes, builtIndexIds, guard, prefetched);
         TableVersion after = before.withRows(applier.applyToRows());
-        for (IndexEntries index : table.entries()) {
-            after = after.withIndex(applier.applyToIndex(index));
+        for (IndexUpdate index : applier.indexes) {
+            after = after.withIndex(index.finish());
         }
         return after;
     }
 
     private SortedStore applyToRows() {
+        // The first load of a table can adopt the tree of the write set.
+        boolean adopts = changes.size() > 1 && before.rows().isEmpty();
+        StoreEditor rows = (adopts ? changes.detach() : before.rows()).edit();
         Cursor<byte[]> cursor = changes.cursor(KeyRange.all());
-        if (keys.length > 1
-                && before.rows().isEmpty()) { // The first load of a table can adopt the tree of the write set.
-            TreeEditor<byte[]> loaded = changes.edit();
-            for (int i = 0; cursor.next(); i++) {
-                boolean deleted = cursor.value() == WriteSet.DELETED;
-                record(i, cursor.key(), null, deleted ? null : cursor.value());
-                if (deleted) {
-                    loaded.remove(keys[i]);
-                }
-            }
-            return SortedStore.of(loaded.build());
-        }
-        StoreEditor rows = before.rows().edit();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
-            if (prefetched != null) {
-                byte[] row = cursor.value() == WriteSet.DELETED ? null : cursor.value();
-                record(i, key, prefetched.oldRow(i), row);
-                rows.change(key, oldRows[i] != null, row);
-            } else if (cursor.value() == WriteSet.DELETED) {
-                record(i, key, rows.remove(key), null);
-            } else {
-                record(i, key, rows.put(key, cursor.value()), cursor.value());
+            byte[] newRow = cursor.value() == WriteSet.DELETED ? null : cursor.value();
+            byte[] oldRow = adopts ? null : replace(rows, i, key, newRow);
+            if (adopts && newRow == null) {
+                rows.remove(key);
+            }
+            for (IndexUpdate index : indexes) {
+                index.apply(key, oldRow, newRow);
             }
         }
         return rows.build();
     }
 
-    private void record(int i, byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-        keys[i] = key;
-        oldRows[i] = oldRow;
-        newRows[i] = newRow;
+    private byte @Nullable [] replace(StoreEditor rows, int position, byte[] key, byte @Nullable [] newRow) {
+        if (prefetched == null) {
+            return newRow == null ? rows.remove(key) : rows.put(key, newRow);
+        }
+        byte[] oldRow = prefetched.oldRow(position);
+        rows.change(key, oldRow != null, newRow);
+        return oldRow;
     }
 
-    private IndexVersion applyToIndex(IndexEntries index) {
-        IndexVersion version = before.index(index.index().id());
-        if (version == null) {
-            throw TarnException.internal(
-                    "index " + index + " is in the catalog but not in the version of table " + table.name());
-        }
-        byte[][] added = new byte[keys.length][];
-        SortedStore entries = edit(index, version, added);
-        if (guard != null && index.index().unique()) {
-            checkUnique(index, version, entries, added, guard);
-        }
-        return version.withEntries(entries);
-    }
+    private record AddedKey(byte[] key, byte[] rowKey) {}
 
-    /** Returns the updated entries, and stores in {@code added} the new index key of each row whose key changed. */
-    private SortedStore edit(IndexEntries index, IndexVersion version, byte[][] added) {
+    /** The changes to one index. The old rows show which entries exist, so no run of the index is read. */
+    private final class IndexUpdate {
+        private final IndexEntries index;
+        private final IndexVersion version;
+        private final boolean newlyBuilt;
+        private final StoreEditor editor;
+        private final List<AddedKey> uniqueKeys = new ArrayList<>(0);
 
-        boolean newlyBuilt = builtIndexIds.contains(index.index().id());
-        // The old row tells which entries exist, so the index is updated without reading its runs.
-        StoreEditor editor = version.entries().edit();
-        for (int i = 0; i < keys.length; i++) {
-            boolean covered = version.cursor().covers(keys[i]);
-            byte[] oldRow = oldRows[i];
-            byte[] newRow = newRows[i];
-            byte[] oldKey =
-                    oldRow == null ? null : covered && !newlyBuilt ? index.key(oldRow) : index.keyIfComputable(oldRow);
-            byte[] newKey = newRow == null ? null : index.keyForWrite(keys[i], newRow);
-            boolean sameKey = Arrays.equals(oldKey, newKey);
-            if (sameKey && (oldRow == null || newRow == null || index.haveSameValue(oldRow, newRow))) {
-                continue;
+        IndexUpdate(IndexEntries index) {
+            IndexVersion found = before.index(index.index().id());
+            if (found == null) {
+                throw TarnException.internal(
+                        "index " + index + " is in the catalog but not in the version of table " + table.name());
             }
-            if (sameKey && newRow != null) { // Only included columns changed.
-                if (newKey != null && covered) {
-                    editor.replace(IndexEntries.join(newKey, keys[i]), index.value(newRow));
+            this.index = index;
+            this.version = found;
+            this.newlyBuilt = builtIndexIds.contains(found.indexId());
+            this.editor = found.entries().edit();
+        }
+
+        void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+            boolean covered = version.cursor().covers(rowKey);
+            EntryChange change = EntryChange.of(index, rowKey, oldRow, newRow, covered && !newlyBuilt);
+            if (change == null) {
+                return;
+            }
+            byte[] removed = change.removedKey();
+            byte[] written = change.writtenKey();
+            if (covered && removed != null) {
+                editor.delete(IndexEntries.join(removed, rowKey));
+            }
+            if (covered && written != null) {
+                editor.change(IndexEntries.join(written, rowKey), change.replaces(), change.value());
+            }
+            if (written != null && !change.replaces() && index.mustBeUnique(written)) {
+                uniqueKeys.add(new AddedKey(written, rowKey));
+            }
+        }
+
+        /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
+        IndexVersion finish() {
+            SortedStore entries = editor.build();
+            for (int i = 0; guard != null && i < uniqueKeys.size(); i++) {
+                AddedKey added = uniqueKeys.get(i);
+                byte[] holder = prefetched != null && prefetched.isUnused(version, added.key)
+                        ? null
+                        : DuplicateKeys.findDuplicate(entries, index, added.key, added.rowKey);
+                if (holder != null) {
+                    throw DuplicateKeys.uniqueViolation(table, index, added.key, holder);
                 }
-                continue;
+                if (!version.isComplete()) {
+                    guard.check(table, index, added.key, added.rowKey, changes);
+                }
             }
-            added[i] = newKey;
-            if (oldKey != null && covered) {
-                editor.delete(IndexEntries.join(oldKey, keys[i]));
-            }
-        }
-        for (int i = 0; i < keys.length; i++) {
-            byte[] newRow = newRows[i];
-            if (added[i] != null && newRow != null && version.cursor().covers(keys[i])) {
-                editor.insert(IndexEntries.join(added[i], keys[i]), index.value(newRow));
-            }
-        }
-        return editor.build();
-    }
-
-    /** Checks the new keys against the index and, during a build, against prepared rows beyond the cursor. */
-    private void checkUnique(
-            IndexEntries index, IndexVersion version, SortedStore entries, byte[][] added, KeyGuard guard) {
-        for (int i = 0; i < keys.length; i++) {
-            if (added[i] == null || !index.mustBeUnique(added[i])) {
-                continue;
-            }
-            byte[] holder = prefetched != null && prefetched.isUnused(version, added[i])
-                    ? null
-                    : DuplicateKeys.findDuplicate(entries, index, added[i], keys[i]);
-            if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(table, index, added[i], holder);
-            }
-            if (!version.isComplete()) {
-                guard.check(table, index, added[i], keys[i], changes);
-            }
+            return version.withEntries(entries);
         }
     }
 }

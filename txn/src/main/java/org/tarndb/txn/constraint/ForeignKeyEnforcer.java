@@ -2,10 +2,7 @@ package org.tarndb.txn.constraint;
 
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -15,9 +12,10 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.ReferentialActions.KeyRemoval;
@@ -46,19 +44,18 @@ public final class ForeignKeyEnforcer {
         void update(TableDef table, byte[] key, byte[] row, byte[] newRow);
     }
 
-    /** A referenced key value to check, once per foreign key regardless of the number of rows. */
-    private record Key(long foreignKeyId, LockKey lock) {}
-
     private final RunningStatement statement;
     private final ReferenceChecks checks;
     private final OriginalRows originalRows;
     private final ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
-    private final Map<Key, ForeignKeyMapping> addedReferences = new LinkedHashMap<>(4);
-    private final Map<Key, ForeignKeyMapping> removedKeys = new LinkedHashMap<>(4);
+    private final PendingKeys addedReferences;
+    private final PendingKeys removedKeys;
 
     public ForeignKeyEnforcer(RunningStatement statement, ActionTarget target) {
         this.statement = statement;
+        this.addedReferences = new PendingKeys(statement);
+        this.removedKeys = new PendingKeys(statement);
         this.checks = new ReferenceChecks(statement);
         this.originalRows = new OriginalRows(statement);
         this.actions = new ReferentialActions(statement, target, originalRows);
@@ -90,17 +87,13 @@ public final class ForeignKeyEnforcer {
 
     /** Records an update. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        trackKeyRemoval(table, key, oldRow, newRow, true);
+        trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, oldRow, newRow);
     }
 
-    /**
-     * Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it.
-     *
-     * @param withActions false for TRUNCATE, which is checked but runs no referential actions
-     */
-    public void beforeDelete(TableDef table, byte[] key, byte[] oldRow, boolean withActions) {
-        trackKeyRemoval(table, key, oldRow, null, withActions);
+    /** Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
+        trackKeyRemoval(table, key, oldRow, null);
     }
 
     /** Returns the key that a row had when the statement began. Call before changing its primary key. */
@@ -121,13 +114,12 @@ public final class ForeignKeyEnforcer {
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
-                addedReferences.put(new Key(foreignKey.id(), mapping.lockKey(key)), mapping);
+                addedReferences.addIfImmediate(mapping, key);
             }
         }
     }
 
-    private void trackKeyRemoval(
-            TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow, boolean withActions) {
+    private void trackKeyRemoval(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow) {
         for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
             if (!reference.key().isEnforced()) {
                 continue;
@@ -137,15 +129,17 @@ public final class ForeignKeyEnforcer {
             if (key == null || (newRow != null && Arrays.equals(key, mapping.keyOf(newRow)))) {
                 continue;
             }
-            LockKey lock = mapping.lockKey(key);
-            statement.lock(lock, LockMode.EXCLUSIVE);
-            removedKeys.put(new Key(reference.key().id(), lock), mapping);
-            if (withActions) {
-                byte[] before = originalRows.atStart(table, rowKey, oldRow);
-                byte[] originalKey = before == null ? null : mapping.keyOf(before);
-                applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
-            }
+            lockForRemoval(mapping, key);
+            removedKeys.addIfImmediate(mapping, key);
+            byte[] before = originalRows.atStart(table, rowKey, oldRow);
+            byte[] originalKey = before == null ? null : mapping.keyOf(before);
+            applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
         }
+    }
+
+    /** Prevents new references to a key. Only the writers of the referencing table can add them. */
+    private void lockForRemoval(ForeignKeyMapping mapping, byte[] key) {
+        statement.lockKey(mapping.referencing(), mapping.lockKey(key), LockMode.EXCLUSIVE);
     }
 
     private void applyRule(KeyRemoval removal, byte[] rowKey) {
@@ -171,17 +165,9 @@ public final class ForeignKeyEnforcer {
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
-    public void check(ConstraintModes modes) {
-        addedReferences.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
-        removedKeys.values().removeIf(mapping -> modes.isDeferred(mapping.key()));
-        checkCollected();
-    }
-
-    private void checkCollected() {
-        addedReferences.forEach(
-                (key, mapping) -> checks.requireKeyExists(mapping, key.lock().key()));
-        removedKeys.forEach(
-                (key, mapping) -> checks.requireUnreferenced(mapping, key.lock().key()));
+    public void check() {
+        addedReferences.drain(checks::requireKeyExists);
+        removedKeys.drain(checks::requireUnreferenced);
     }
 
     /**
@@ -191,7 +177,7 @@ public final class ForeignKeyEnforcer {
      */
     public void checkAll(Predicate<ForeignKeyDef> filter) {
         collectAll(filter);
-        checkCollected();
+        check();
     }
 
     /**
@@ -202,12 +188,11 @@ public final class ForeignKeyEnforcer {
      */
     public void checkLate(Predicate<ForeignKeyDef> filter) {
         collectAll(filter);
-        removedKeys.keySet().forEach(key -> statement.lock(key.lock(), LockMode.EXCLUSIVE));
-        addedReferences.forEach(
-                (key, mapping) -> checks.requireKeyExists(mapping, key.lock().key()));
-        removedKeys.forEach((key, mapping) -> {
+        addedReferences.drain(checks::requireKeyExists);
+        removedKeys.drain((mapping, key) -> {
+            lockForRemoval(mapping, key);
             try {
-                checks.requireUnreferenced(mapping, key.lock().key());
+                checks.requireUnreferenced(mapping, key);
             } catch (TarnException e) {
                 throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION && hasAction(mapping.key())
                         ? mapping.missedActionError(e)
@@ -262,31 +247,30 @@ public final class ForeignKeyEnforcer {
      * rows already referenced are skipped, because the online build checks existing rows.
      */
     private void collectAddedReferences(ForeignKeyMapping mapping, WriteSet writeSet) {
-        Tree<byte[]> changed = writeSet.changesOf(mapping.referencing().id());
-        Set<LockKey> before = mapping.key().isActive() ? Set.of() : keysBefore(mapping, changed);
+        SortedStore changed = writeSet.changesOf(mapping.referencing().id());
+        SortedStore before = mapping.key().isActive() ? SortedStore.empty() : keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
             byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
-            LockKey lock = key == null ? null : mapping.lockKey(key);
-            if (lock != null && !before.contains(lock)) {
-                addedReferences.put(new Key(mapping.key().id(), lock), mapping);
+            if (key != null && before.get(key) == null) {
+                addedReferences.add(mapping, key);
             }
         }
     }
 
     /** Returns the keys that the changed rows referenced before this transaction. */
-    private Set<LockKey> keysBefore(ForeignKeyMapping mapping, Tree<byte[]> changed) {
-        Set<LockKey> keys = new HashSet<>();
-        TableVersion before = statement.tip().table(mapping.referencing().id());
-        Cursor<byte[]> rows = changed.cursor(KeyRange.all());
-        while (before != null && rows.next()) {
-            byte[] oldRow = before.rows().get(rows.key());
+    private SortedStore keysBefore(ForeignKeyMapping mapping, SortedStore changed) {
+        StoreEditor keys = SortedStore.empty().edit();
+        DatabaseVersion tip = statement.tip();
+        for (Cursor<byte[]> rows = changed.cursor(KeyRange.all()); rows.next(); ) {
+            byte[] oldRow = statement.rowIn(tip, mapping.referencing(), rows.key());
             byte[] key = oldRow == null ? null : mapping.existingReference(oldRow);
             if (key != null) {
-                keys.add(mapping.lockKey(key));
+                keys.put(key, SortedStore.NO_VALUE);
+                keys = statement.spillIfLarge(mapping.referencing(), keys);
             }
         }
-        return keys;
+        return keys.build();
     }
 
     /**
@@ -301,8 +285,10 @@ public final class ForeignKeyEnforcer {
             return;
         }
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
-        if (mappingBefore == null) {
-            checks.requireAllKeysExist(mapping); // This transaction added the foreign key and holds both table locks.
+        if (mappingBefore == null || writeSet.isTruncated(tableId)) {
+            // The foreign key is this transaction's own, or the removed keys are not in the write set.
+            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARED);
+            checks.requireAllKeysExist(mapping);
             return;
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
@@ -311,7 +297,7 @@ public final class ForeignKeyEnforcer {
             byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
             byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
-                removedKeys.put(new Key(mapping.key().id(), mapping.lockKey(oldKey)), mapping);
+                removedKeys.add(mapping, oldKey);
             }
         }
     }

@@ -3,10 +3,12 @@ package org.tarndb.txn.constraint;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.lock.LockKey;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
@@ -14,18 +16,22 @@ import org.tarndb.txn.view.WriteSet;
 final class OriginalRows {
     private final RunningStatement statement;
     /** Maps a row's table and current key to its key at the start of the statement. */
-    private final Map<LockKey, byte[]> keys = new HashMap<>();
+    private final Map<Long, StoreEditor> keys = new HashMap<>();
 
     OriginalRows(RunningStatement statement) {
         this.statement = statement;
     }
 
     byte[] originalKey(TableDef table, byte[] key) {
-        return keys.isEmpty() ? key : keys.getOrDefault(LockKey.row(table.id(), key), key);
+        StoreEditor moves = keys.get(table.id());
+        return moves == null ? key : Objects.requireNonNullElse(moves.get(key), key);
     }
 
     void recordMove(TableDef table, byte[] key, byte[] originalKey) {
-        keys.put(LockKey.row(table.id(), key), originalKey);
+        StoreEditor moves =
+                keys.computeIfAbsent(table.id(), id -> SortedStore.empty().edit());
+        moves.put(key, originalKey);
+        keys.put(table.id(), statement.spillIfLarge(table, moves));
     }
 
     /**
@@ -37,13 +43,12 @@ final class OriginalRows {
         byte[] originalKey = originalKey(table, key);
         byte[] initial = statement.writeSetAtStart().changesOf(table.id()).get(originalKey);
         byte[] now = statement.changes().writeSet().changesOf(table.id()).get(key);
-        if (now == initial && Arrays.equals(key, originalKey)) {
+        if (RowLayout.sameVersion(now, initial) && Arrays.equals(key, originalKey)) {
             return current; // Unchanged by this statement.
         }
         if (initial != null) {
             return initial == WriteSet.DELETED ? null : initial;
         }
-        TableVersion version = statement.tip().table(table.id());
-        return version == null ? null : version.rows().get(originalKey);
+        return statement.rowIn(statement.tip(), table, originalKey);
     }
 }

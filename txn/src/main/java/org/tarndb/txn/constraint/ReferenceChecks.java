@@ -24,10 +24,11 @@ import org.tarndb.txn.view.WriteSetIndexes;
  */
 final class ReferenceChecks {
     private final RunningStatement statement;
-    private final WriteSetIndexes entriesAtStart = new WriteSetIndexes();
+    private final WriteSetIndexes entriesAtStart;
 
     ReferenceChecks(RunningStatement statement) {
         this.statement = statement;
+        this.entriesAtStart = new WriteSetIndexes(statement.transaction().sorts(), statement::throwIfCancelled);
         statement.awaitForeignKeyIndexes();
     }
 
@@ -37,7 +38,7 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
-        statement.lock(mapping.lockKey(referencedKey), LockMode.SHARED);
+        statement.lockKey(mapping.referenced(), mapping.lockKey(referencedKey), LockMode.SHARED);
         RowLookup rows = mapping.rowsWith(referencedKey);
         boolean waited = false;
         while (rows.firstInWriteSet(statement) == null) {
@@ -147,6 +148,8 @@ final class ReferenceChecks {
         if (Arrays.equals(waitedFor, referencingRow.key())) {
             throw mapping.stillReferencedError(referencedKey, referencingRow);
         }
+        // A transaction that has locked the whole table holds no lock on the row.
+        statement.lock(LockKey.table(rows.table().id()), LockMode.INTENTION_EXCLUSIVE);
         statement.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
         return referencingRow.key();
     }

@@ -1,18 +1,20 @@
 package org.tarndb.txn.constraint;
 
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.constraint.RowLookup.FoundRow;
 import org.tarndb.txn.statement.RunningStatement;
 
 /**
@@ -43,7 +45,8 @@ final class ReferentialActions {
     private final RunningStatement statement;
     private final ForeignKeyEnforcer.ActionTarget target;
     private final OriginalRows originalRows;
-    private List<KeyRemoval> pending = new ArrayList<>(0);
+    /** The removals by foreign key ID. */
+    private final Map<Long, SpillQueue<ForeignKeyMapping>> pending = new LinkedHashMap<>();
 
     ReferentialActions(RunningStatement statement, ForeignKeyEnforcer.ActionTarget target, OriginalRows originalRows) {
         this.statement = statement;
@@ -52,7 +55,8 @@ final class ReferentialActions {
     }
 
     void add(KeyRemoval removal) {
-        pending.add(removal);
+        pending.computeIfAbsent(removal.mapping.key().id(), id -> statement.newQueue())
+                .add(removal.mapping, removal.key, removal.originalKey, removal.newRow);
     }
 
     /** Runs the pending actions of one foreign key. Returns false if none were pending. */
@@ -60,18 +64,15 @@ final class ReferentialActions {
         if (pending.isEmpty()) {
             return false;
         }
-        long foreignKeyId = pending.get(0).mapping.key().id();
-        List<KeyRemoval> round = new ArrayList<>();
-        List<KeyRemoval> later = new ArrayList<>();
-        for (KeyRemoval removal : pending) {
-            (removal.mapping.key().id() == foreignKeyId ? round : later).add(removal);
-        }
-        pending = later;
-        round.forEach(this::run);
+        Iterator<SpillQueue<ForeignKeyMapping>> rounds = pending.values().iterator();
+        SpillQueue<ForeignKeyMapping> round = rounds.next();
+        rounds.remove();
+        round.drain(item -> run(new KeyRemoval(item.tag(), item.get(0), item.getOrNull(1), item.getOrNull(2))));
         return true;
     }
 
     private void run(KeyRemoval removal) {
+        statement.throwIfCancelled();
         ForeignKeyDef key = removal.mapping.key();
         long tableId = removal.mapping.referencing().id();
         statement.lockForWriting(tableId);
@@ -86,13 +87,13 @@ final class ReferentialActions {
         if (rows == null) {
             return;
         }
-        for (FoundRow found : rows.all(statement, statement.tip())) {
+        rows.forEach(statement, statement.tip(), found -> {
             statement.throwIfCancelled();
             byte[] current = target.lockLatest(table, found.key());
             if (current != null && isMatching(mapping, removal, found.key(), current)) {
                 applyAction(mapping, removal, found.key(), current);
             }
-        }
+        });
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

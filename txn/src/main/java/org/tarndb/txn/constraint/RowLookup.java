@@ -3,6 +3,7 @@ package org.tarndb.txn.constraint;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -11,7 +12,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -68,12 +68,15 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         return index == null || (entries != null && entries.isComplete());
     }
 
-    /** Returns all matches in the version merged with the write set. */
-    List<FoundRow> all(RunningStatement statement, DatabaseVersion version) {
-        List<FoundRow> found = new ArrayList<>();
-        forEachOwn(statement, found::add);
-        forEachExcept(statement, version, statement.changes().writeSet(), found::add);
-        return found;
+    /** Visits the matches in the version merged with the write set. The action's own writes are not visited. */
+    void forEach(RunningStatement statement, DatabaseVersion version, Consumer<FoundRow> action) {
+        WriteSet writeSet = statement.changes().writeSet();
+        Predicate<FoundRow> visitor = row -> {
+            action.accept(row);
+            return true;
+        };
+        forEachOwn(statement, visitor);
+        forEachExcept(statement, version, writeSet, visitor);
     }
 
     /**
@@ -101,7 +104,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
 
     /** Visits the matches in a write set until the visitor returns false. */
     private void forEachInWriteSet(WriteSet writeSet, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
-        Tree<byte[]> changed = writeSet.changesOf(table.id());
+        SortedStore changed = writeSet.changesOf(table.id());
         if (changed.isEmpty()) {
             return;
         }
@@ -121,10 +124,10 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
     private void forEachExcept(
             RunningStatement statement, DatabaseVersion version, WriteSet except, Predicate<FoundRow> visitor) {
         TableVersion found = version.table(table.id());
-        if (found == null || statement.changes().isRewritten(table.id())) {
+        if (found == null || statement.changes().writeSet().isTruncated(table.id())) {
             return; // All rows are in the write set.
         }
-        Tree<byte[]> changed = except.changesOf(table.id());
+        SortedStore changed = except.changesOf(table.id());
         SortedStore keys = index == null ? found.rows() : entries(statement, found, index);
         Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
         while (cursor.next()) {

@@ -16,7 +16,6 @@ import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.txn.memory.SortMemory;
 
@@ -39,7 +38,7 @@ public final class IndexLoader implements AutoCloseable {
     private final boolean withValues;
     private final Runnable cancellationCheck;
     /** The rows that are replaced before the index becomes visible. Expression errors in them are ignored. */
-    private final Tree<byte[]> changed;
+    private final SortedStore changed;
 
     private final SortMemory memory;
     private final EntrySorter sorter;
@@ -52,7 +51,7 @@ public final class IndexLoader implements AutoCloseable {
 
     private IndexLoader(
             IndexEntries index,
-            Tree<byte[]> changed,
+            SortedStore changed,
             SortSpace space,
             long rows,
             long sortBytes,
@@ -93,7 +92,7 @@ public final class IndexLoader implements AutoCloseable {
             RowGate gate,
             Runnable cancellationCheck) {
         return read(
-                new IndexLoader(index, Tree.empty(), space, maxRows, sortBytes, gate, cancellationCheck),
+                new IndexLoader(index, SortedStore.empty(), space, maxRows, sortBytes, gate, cancellationCheck),
                 cursor,
                 maxRows,
                 gate);
@@ -121,7 +120,7 @@ public final class IndexLoader implements AutoCloseable {
     public static SortedStore entries(
             IndexEntries index,
             SortedStore rows,
-            Tree<byte[]> changed,
+            SortedStore changed,
             SortSpace space,
             long sortBytes,
             Runnable cancellationCheck) {

@@ -1,7 +1,11 @@
 package org.tarndb.txn.index;
 
+import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SortMemory;
 
@@ -15,6 +19,9 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
     private static final long BYTES_PER_ROW = 1 << 10;
 
     private static final long MIN_BYTES = 1 << 20;
+
+    private static final long MIN_SPILL_BYTES = 4 << 10;
+    private static final int SPILL_SHARE_DIVISOR = 16;
 
     /** Sorts entirely on the heap, without spilling or a memory limit. */
     public static final SortSpace HEAP =
@@ -34,5 +41,30 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
         }
         long useful = rows > sortBytes / BYTES_PER_ROW ? sortBytes : Math.max(MIN_BYTES, rows * BYTES_PER_ROW);
         return SortMemory.reserve(memory, Math.min(sortBytes, useful));
+    }
+
+    /** Returns the heap size above which a transaction moves its changes to LSM tables to runs. */
+    public long spillBytes() {
+        return Math.max(
+                MIN_SPILL_BYTES, Math.min(stores.memtableBytes() / 4, memory.limitBytes() / SPILL_SHARE_DIVISOR));
+    }
+
+    /** Returns the heap size above which each auxiliary structure of a transaction spills. */
+    public long scratchBytes() {
+        return spillBytes() / 2;
+    }
+
+    /** Spills an auxiliary store if it is large, and returns the editor to continue with. */
+    public StoreEditor spillIfLarge(StoreEditor editor, StoreSpace space, Runnable cancellationCheck) {
+        if (!space.isOnDisk() || editor.heapBytes() <= scratchBytes()) {
+            return editor;
+        }
+        SortedStore store = editor.build();
+        space.spill(store, cancellationCheck);
+        return store.edit();
+    }
+
+    public RecordSpool newSpool() {
+        return new RecordSpool(files);
     }
 }

@@ -162,4 +162,14 @@ public final class MemoryAccount {
         long kilobytes = (bytes + 1023) >> 10;
         return kilobytes < 10 << 10 ? kilobytes + " KB" : (kilobytes >> 10) + " MB";
     }
+
+    /** Returns whether a transaction whose locks have this size should lock whole tables if that needs no wait. */
+    public boolean suggestsEscalation(long lockBytes) {
+        return lockBytes > limitBytes / 8;
+    }
+
+    /** Returns whether such a transaction must wait for table locks, because half of the pool is in use. */
+    public boolean requiresEscalation(long lockBytes) {
+        return lockBytes > limitBytes / 64 && transactionBytes.get() + queryBytes.get() > limitBytes / 2;
+    }
 }

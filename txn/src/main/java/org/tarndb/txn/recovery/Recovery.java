@@ -50,7 +50,8 @@ public final class Recovery {
                         .withSequencePositions(properties.sequencePositions())
                 : DatabaseVersion.empty();
         TransactionOutcomes outcomes = properties.outcomes();
-        Replay replay = new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores()));
+        Replay replay =
+                new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores()), false);
         long records = 0;
         long unmeasuredBytes = 0;
         try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), version.csn())) {

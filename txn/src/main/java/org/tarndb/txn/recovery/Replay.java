@@ -23,11 +23,16 @@ public final class Replay {
     /** The version that a record produced, and its transaction, if any. */
     public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}
 
-    private final @Nullable SortSpace sorts;
+    private final SortSpace sorts;
+    private final boolean follower;
 
-    /** @param sorts the space for rebuilding indexes, or null on a follower, which builds them in the background */
-    public Replay(@Nullable SortSpace sorts) {
+    /**
+     * @param sorts the space for large transactions and for rebuilding indexes
+     * @param follower whether to leave the building of indexes to the background
+     */
+    public Replay(SortSpace sorts, boolean follower) {
         this.sorts = sorts;
+        this.follower = follower;
     }
 
     /**
@@ -36,10 +41,10 @@ public final class Replay {
      * @throws TarnException FILE_CORRUPTED, or INDEX_CORRUPTED if an index expression fails for a row
      */
     public Commit apply(DatabaseVersion version, long csn, JournalRecord record) {
-        JournalEntry commit = CommitRecord.decode(record, "journal record at CSN " + csn);
+        JournalEntry commit = CommitRecord.decode(record, "journal record at CSN " + csn, version.catalog(), sorts);
         try {
-            DatabaseVersion changed = sorts == null
-                    ? ChangeApplier.replay(version, commit.changes())
+            DatabaseVersion changed = follower
+                    ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts);
             return new Commit(changed.withCsn(csn), commit.id());
         } catch (TarnException | IllegalArgumentException e) {

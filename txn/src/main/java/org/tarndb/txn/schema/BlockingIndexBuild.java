@@ -5,13 +5,11 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.statement.RunningStatement;
@@ -50,13 +48,12 @@ final class BlockingIndexBuild {
      */
     Changes build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
         IndexDef def = index.index();
-        TableVersion version = tip.table(table.id());
         SortedStore rows =
-                version == null || transaction.changes().isRewritten(table.id()) ? SortedStore.empty() : version.rows();
+                transaction.changes().writeSet().baseIn(tip, table.id()).rows();
         transaction.reserveMemory(Math.min(
                 rows.size() * Changes.INDEX_ENTRY_BYTES,
                 transaction.context().stores.space(index).privateHeapBytes()));
-        Tree<byte[]> own = transaction.changes().writeSet().changesOf(table.id());
+        SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
                 index, rows, own, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
         Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
@@ -74,8 +71,9 @@ final class BlockingIndexBuild {
         if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
             return loaded;
         }
-        TableVersion after = ChangeApplier.apply(tip, changed, KeyGuard.NONE).table(index.tableId());
-        IndexVersion version = after == null ? null : after.index(index.id());
+        TableVersion after =
+                ChangeApplier.preview(tip, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
+        IndexVersion version = after.index(index.id());
         return version == null ? loaded : version.entries();
     }
 

@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -335,11 +336,14 @@ public final class SchemaEditor {
 
     /** Throws OUT_OF_MEMORY if the table's runs, which are loaded after the commit, exceed the memory limit. */
     private void requireFitsInMemory(TableDef table) {
-        transaction.reserveMemory(NamedStore.allOf(statement.tip()).stream()
-                .filter(named ->
-                        named.table().id() == table.id() && named.store().hasRuns())
-                .mapToLong(named -> StoreStatus.of(named.store()).loadedBytes())
-                .sum());
+        SortedStore written = statement.changes().writeSet().changesOf(table.id());
+        transaction.reserveMemory(StoreStatus.of(written).loadedBytes()
+                - written.heapBytes()
+                + NamedStore.allOf(statement.tip()).stream()
+                        .filter(named -> named.table().id() == table.id()
+                                && named.store().hasRuns())
+                        .mapToLong(named -> StoreStatus.of(named.store()).loadedBytes())
+                        .sum());
     }
 
     /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */
@@ -711,13 +715,37 @@ public final class SchemaEditor {
         publications.drop(name);
     }
 
-    /** Blocks the writers of a table, and ensures that the statement reads all rows that they have committed. */
-    public void blockWriters(TableDef table) {
-        lockExclusively(table);
-        if (statement.tip().table(table.id()) != null
-                && statement.tip().rowsCsn(table.id()) > statement.readVersion().csn()) {
-            throw statement.concurrentAlteration(table);
+    /**
+     * Removes all rows of tables in constant time, blocking their writers. As in PostgreSQL, this includes rows that the
+     * read snapshot does not show. Referential actions do not run.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED if another table references one of the tables
+     */
+    public void truncate(List<TableDef> tables) {
+        tables.forEach(this::lockExclusively);
+        transaction.beforeRowChange();
+        for (TableDef table : tables) {
+            statement.requireUnaltered(table);
+            for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+                if (reference.key().isEnforced()
+                        && tables.stream()
+                                .noneMatch(listed ->
+                                        listed.id() == reference.table().id())) {
+                    throw referencedError(table, reference);
+                }
+            }
+            statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         }
+        transaction.advanceReadVersion(statement.tip());
+    }
+
+    private static TarnException referencedError(TableDef table, ForeignKeyReference reference) {
+        return new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "cannot truncate a table referenced in a foreign key constraint")
+                .withDetail("Table \"" + reference.table().name() + "\" references \"" + table.name()
+                        + "\" through constraint \"" + reference.key().name() + "\".")
+                .withHint("Truncate both tables in one statement, or use TRUNCATE ... CASCADE.");
     }
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */

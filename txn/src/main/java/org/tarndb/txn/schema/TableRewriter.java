@@ -16,7 +16,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.KeyGuard;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
@@ -25,7 +24,6 @@ import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
-import org.tarndb.txn.view.WriteSet;
 
 /** Full-table validation and rewriting for ALTER TABLE. The table must be locked exclusively. */
 final class TableRewriter {
@@ -123,7 +121,7 @@ final class TableRewriter {
         CatalogChange change = new CatalogChange.AlterTable(
                 table.id(), new TableChange.Rewrite(table.layout().schemaId(), columns, primaryKey, primaryKeyName));
         RowCursor rows = cursor();
-        deleteAll();
+        statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         transaction.setChanges(transaction.changes().with(change));
         TableDef after = transaction.changes().applyTo(version.catalog()).table(table.id());
         if (after == null) {
@@ -163,29 +161,21 @@ final class TableRewriter {
                 .withHint("Wait for the build to finish, or cancel it.");
     }
 
-    /** Marks all rows as deleted, because the rewritten rows may have different keys. */
-    private void deleteAll() {
-        RowCursor rows = cursor();
-        for (int i = 1; rows.next(); i++) {
-            transaction.putRow(table.id(), rows.key(), WriteSet.DELETED);
-            pollCancellation(i);
-        }
-    }
-
     private void put(TableDef after, byte[] key, byte[] row) {
         Changes changes = transaction.changes();
         byte[] other = changes.writeSet().changesOf(table.id()).get(key);
-        if (other != null && other != WriteSet.DELETED) {
+        if (other != null) {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
-        transaction.putRow(table.id(), key, row);
+        statement.putRow(table, key, row);
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */
     private void checkIndexKeys(TableDef after) {
         if (after.indexes().stream()
                 .anyMatch(index -> index.unique() || index.shape().isComputed())) {
-            ChangeApplier.apply(version, transaction.changes(), KeyGuard.NONE);
+            ChangeApplier.preview(
+                    version, transaction.changes(), table.id(), transaction.sorts(), statement::throwIfCancelled);
         }
     }
 

@@ -10,17 +10,22 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -110,6 +115,30 @@ public final class RunningStatement {
                 throw concurrentAlteration(sequence);
             }
         }
+    }
+
+    /**
+     * Locks a row or a key value, or a whole table instead if the transaction has too many locks.
+     *
+     * @param table the table that every transaction with a conflicting operation has locked for writing
+     * @param mode SHARED or EXCLUSIVE
+     */
+    public void lockKey(TableDef table, LockKey key, LockMode mode) {
+        lockKey(table, key, mode, LockWait.DEFAULT);
+    }
+
+    /** Locks a key under a wait policy, and returns false if it was skipped. Only the default policy escalates. */
+    public boolean lockKey(TableDef table, LockKey key, LockMode mode, LockWait wait) {
+        LockEscalation escalation = transaction.escalation();
+        return escalation.covers(table, mode)
+                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, mode))
+                || lock(key, mode, wait);
+    }
+
+    /** Returns whether the transaction holds a lock that {@link #lockKey} has acquired. */
+    public boolean holdsKey(TableDef table, LockKey key, LockMode mode) {
+        return transaction.escalation().covers(table, mode)
+                || transaction.context().locks.holds(transaction.owner(), key, mode);
     }
 
     public void lock(LockKey key, LockMode mode) {
@@ -298,5 +327,53 @@ public final class RunningStatement {
 
     public void changeCatalog(CatalogChange change) {
         transaction.setChanges(transaction.changes().with(change));
+    }
+
+    /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */
+    public byte @Nullable [] rowIn(DatabaseVersion version, TableDef table, byte[] key) {
+        return changes().writeSet().baseIn(version, table.id()).rows().get(key);
+    }
+
+    /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
+    public void putRow(TableDef table, byte[] key, byte[] row) {
+        setWriteSet(changes().writeSet().put(table.id(), key, row));
+    }
+
+    /** Replaces the write set, and spills it if it is large. Throws OUT_OF_MEMORY, DISK_FULL or IO_ERROR. */
+    public void setWriteSet(WriteSet writeSet) {
+        SortSpace sorts = transaction.sorts();
+        if (sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes()) {
+            spillLargestTable(writeSet, sorts);
+        }
+        transaction.setChanges(changes().withWriteSet(writeSet));
+    }
+
+    private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {
+        Catalog catalog = catalog();
+        SortedStore largest = SortedStore.empty();
+        long spillableBytes = 0;
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
+            SortedStore rows = writeSet.changes(i);
+            if (table == null || sorts.stores().engineOf(table) == TableEngine.LSM) {
+                spillableBytes += rows.heapBytes();
+                largest = rows.heapBytes() > largest.heapBytes() ? rows : largest;
+            }
+        }
+        if (spillableBytes > sorts.spillBytes()) {
+            sorts.stores().diskSpace(null).spill(largest, this::throwIfCancelled);
+        }
+    }
+
+    /** Creates a queue for work that is due at the end of the statement. */
+    public <T> SpillQueue<T> newQueue() {
+        return new SpillQueue<>(transaction::statementFiles, transaction.sorts().scratchBytes());
+    }
+
+    /** Spills an auxiliary store about a table's rows if it is large, and returns the editor to continue with. */
+    public StoreEditor spillIfLarge(TableDef table, StoreEditor editor) {
+        return transaction
+                .sorts()
+                .spillIfLarge(editor, transaction.context().stores.space(table), this::throwIfCancelled);
     }
 }

@@ -125,7 +125,7 @@ public final class TransactionContext {
             checkpointer.requestCheckpoint(); // Saves recovery from building the index again.
         }
         afterCommit(
-                changes.catalogChanges().isEmpty()
+                changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()
                         ? changes.writeSet().writtenBytes()
                         : MaintenanceScheduler.UNKNOWN_BYTES);
     }

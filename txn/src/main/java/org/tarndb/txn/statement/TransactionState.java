@@ -6,10 +6,13 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.memory.TransactionMemory;
@@ -31,7 +34,8 @@ public final class TransactionState extends ActiveTransaction {
     private final boolean readOnly;
     private final RowEvaluator evaluator;
     private final long startNanos;
-    private final WriteSetIndexes writeSetIndexes = new WriteSetIndexes();
+    private final WriteSetIndexes writeSetIndexes;
+    private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
     private Changes changes = Changes.NONE;
     /** The changes at the start of the running statement, which stay on the heap until it ends. */
@@ -39,6 +43,9 @@ public final class TransactionState extends ActiveTransaction {
 
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
+    private long statementNumber = -1;
+    private Cancellation statementCancellation = Cancellation.never();
+    private @Nullable SortFiles statementFiles;
 
     private @Nullable DatabaseVersion snapshot;
     /** Null unless the transaction is serializable and may write. */
@@ -70,6 +77,7 @@ public final class TransactionState extends ActiveTransaction {
         this.evaluator = evaluator;
         this.startNanos = context.env.clock().nanoTime();
         this.memory = new TransactionMemory(context.memory);
+        this.writeSetIndexes = new WriteSetIndexes(context.sorts, () -> statementCancellation.throwIfCancelled());
     }
 
     public IsolationLevel isolation() {
@@ -210,8 +218,7 @@ public final class TransactionState extends ActiveTransaction {
         }
         Catalog changed = catalog;
         for (IndexDef index : table.indexes()) {
-            if ((change instanceof CatalogChange.AlterTable alter && alter.isRewrite())
-                    || (change instanceof CatalogChange.CreateIndex create
+            if ((change instanceof CatalogChange.CreateIndex create
                             && create.index().id() == index.id())
                     || (change instanceof CatalogChange.Reindex reindex && reindex.indexId() == index.id())) {
                 changed = changed.withIndex(index.withState(IndexState.BUILDING));
@@ -228,15 +235,14 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
     private long bytesInStatement(Changes changed) {
-        Changes before = changesBefore;
-        long replaced = before.writeSet().bytes()
-                - before.writeSet().writtenBytes()
-                + changed.writeSet().writtenBytes()
-                - changed.writeSet().bytes();
-        return changed.bytes() + replaced + lockBytes();
+        WriteSet before = changesBefore.writeSet();
+        WriteSet now = changed.writeSet();
+        long bytesBefore = before.bytes();
+        long replaced = bytesBefore == 0 ? 0 : bytesBefore + now.writtenBytes() - before.writtenBytes() - now.bytes();
+        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes();
     }
 
-    private long lockBytes() {
+    long lockBytes() {
         return owner.heldCount() * LOCK_BYTES;
     }
 
@@ -252,9 +258,39 @@ public final class TransactionState extends ActiveTransaction {
         }
     }
 
-    /** Adds a row or {@link WriteSet#DELETED} to the write set. Throws OUT_OF_MEMORY. */
-    public void putRow(long tableId, byte[] key, byte[] row) {
-        setChanges(changes.withWriteSet(changes.writeSet().put(tableId, key, row)));
+    /** Returns a row with a stamp that identifies the transaction and the running statement. */
+    public byte[] stamp(TableDef table, byte[] row) {
+        return table.layout().stamp(row, id().epoch(), id().number(), statementNumber);
+    }
+
+    @Override
+    public SortSpace sorts() {
+        return context.sorts;
+    }
+
+    LockEscalation escalation() {
+        return escalation;
+    }
+
+    /** Releases the locks that were acquired after a savepoint. */
+    public void releaseLocksAfter(int count) {
+        escalation.reset();
+        context.locks.releaseAfter(owner, count);
+    }
+
+    /** Returns the location for temporary files that are deleted when the statement or the transaction ends. */
+    SortFiles statementFiles() {
+        if (statementFiles == null) {
+            statementFiles = context.sorts.files().newGroup(bytes -> {});
+        }
+        return statementFiles;
+    }
+
+    private void deleteStatementFiles() {
+        if (statementFiles != null) {
+            statementFiles.deleteAll();
+            statementFiles = null;
+        }
     }
 
     /** Restores earlier changes without adjusting the memory reservation. */
@@ -262,12 +298,16 @@ public final class TransactionState extends ActiveTransaction {
         changes = earlier;
     }
 
-    public void beginStatement(String sql) {
+    public void beginStatement(String sql, Cancellation cancellation) {
+        statementNumber++;
+        statementCancellation = cancellation;
         owner.setStatement(sql);
         changesBefore = changes;
     }
 
     public void endStatement() {
+        statementCancellation = Cancellation.never();
+        deleteStatementFiles();
         changesBefore = Changes.NONE;
         trimMemory();
     }
@@ -283,6 +323,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Drops the changes and the read snapshot. Memory stays reserved, because a prepared commit still uses it. */
     public void clear() {
+        deleteStatementFiles();
         changes = Changes.NONE;
         snapshot = null;
         minimumVersion = null;

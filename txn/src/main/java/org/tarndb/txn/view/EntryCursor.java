@@ -1,8 +1,8 @@
 package org.tarndb.txn.view;
 
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.Tree;
 
 /**
  * An index-only scan that merges a version's entries with those of the write set, skipping entries of overwritten rows.
@@ -10,7 +10,7 @@ import org.tarndb.storage.tree.Tree;
  */
 final class EntryCursor implements RowCursor {
     private final IndexEntries index;
-    private final Tree<byte[]> changes;
+    private final SortedStore changes;
     private final Cursor<byte[]> entries;
     private final Cursor<byte[]> ownEntries;
     private final int direction;
@@ -28,7 +28,7 @@ final class EntryCursor implements RowCursor {
      */
     EntryCursor(
             IndexEntries index,
-            Tree<byte[]> changes,
+            SortedStore changes,
             Cursor<byte[]> entries,
             Cursor<byte[]> ownEntries,
             boolean descending) {

@@ -7,7 +7,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.Tree;
 
 /**
  * An index scan that returns rows. Merges a version's entries with those of the write set, skipping entries of
@@ -18,7 +17,7 @@ final class IndexRowCursor implements RowCursor {
 
     private final IndexEntries index;
     private final SortedStore rows;
-    private final Tree<byte[]> changes;
+    private final SortedStore changes;
     private final Cursor<byte[]> entries;
     private final Cursor<byte[]> ownEntries;
     private final int direction;
@@ -40,7 +39,7 @@ final class IndexRowCursor implements RowCursor {
     IndexRowCursor(
             IndexEntries index,
             SortedStore rows,
-            Tree<byte[]> changes,
+            SortedStore changes,
             Cursor<byte[]> entries,
             Cursor<byte[]> ownEntries,
             boolean descending) {

@@ -60,7 +60,7 @@ final class ReadTrackingTableView implements TableView {
 
     @Override
     public long estimate() {
-        return table.count();
+        return table.estimate();
     }
 
     @Override

@@ -35,7 +35,7 @@ public interface TableView {
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();
 
-    /** Returns the row count for planning, without recording a read. */
+    /** Estimates the row count for planning, in bounded time and without recording a read. */
     default long estimate() {
         return count();
     }

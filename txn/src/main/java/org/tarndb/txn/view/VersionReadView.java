@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.isolation.TableReads;
 
@@ -74,10 +73,10 @@ public final class VersionReadView implements ReadView {
 
     @Override
     public TableView table(TableDef table) {
-        TableVersion found = version.table(table.id());
+
         VersionTableView view = new VersionTableView(
-                table, found == null ? TableVersion.empty() : found, writeSet.changesOf(table.id()), writeSetIndexes);
-        TableReads tableReads = reads == null ? null : reads.table(table.id());
+                table, writeSet.baseIn(version, table.id()), writeSet.changesOf(table.id()), writeSetIndexes);
+        TableReads tableReads = reads == null || writeSet.isTruncated(table.id()) ? null : reads.table(table.id());
         return tableReads == null ? view : new ReadTrackingTableView(view, tableReads);
     }
 }

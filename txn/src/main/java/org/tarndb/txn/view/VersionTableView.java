@@ -8,18 +8,19 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /** A table view over a table version and the transaction's changes to it. */
 final class VersionTableView implements TableView {
+    private static final int SAMPLED_CHANGES = 64;
+
     private final TableDef table;
     private final TableVersion version;
-    private final Tree<byte[]> changes;
+    private final SortedStore changes;
     private final WriteSetIndexes writeSetIndexes;
 
-    VersionTableView(TableDef table, TableVersion version, Tree<byte[]> changes, WriteSetIndexes writeSetIndexes) {
+    VersionTableView(TableDef table, TableVersion version, SortedStore changes, WriteSetIndexes writeSetIndexes) {
         this.table = table;
         this.version = version;
         this.changes = changes;
@@ -85,9 +86,20 @@ final class VersionTableView implements TableView {
 
     @Override
     public long count() {
-        long count = version.rows().size();
+        return version.rows().size() + countAddedRows(Long.MAX_VALUE);
+    }
+
+    @Override
+    public long estimate() {
+        double scale = Math.max(1, (double) changes.size() / SAMPLED_CHANGES);
+        return Math.max(0, version.rows().size() + Math.round(countAddedRows(SAMPLED_CHANGES) * scale));
+    }
+
+    /** Returns the number of insertions minus the number of deletions among the first changes. */
+    private long countAddedRows(long maxChanges) {
+        long count = 0;
         Cursor<byte[]> changed = changes.cursor(KeyRange.all());
-        while (changed.next()) {
+        for (long i = 0; i < maxChanges && changed.next(); i++) {
             boolean existed = version.rows().get(changed.key()) != null;
             boolean exists = changed.value() != WriteSet.DELETED;
             count += existed == exists ? 0 : exists ? 1 : -1;
@@ -109,7 +121,7 @@ final class VersionTableView implements TableView {
         IndexVersion found = version.index(index.id());
         if (found == null) {
             if (version.rows().isEmpty()) {
-                return SortedStore.empty(); // This transaction created the table.
+                return SortedStore.empty(); // This transaction created or truncated the table.
             }
             throw TarnException.internal("index " + index.name() + " is missing from the read snapshot");
         }

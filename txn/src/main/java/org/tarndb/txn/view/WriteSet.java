@@ -1,116 +1,163 @@
 package org.tarndb.txn.view;
 
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.tree.Tree;
-import org.tarndb.storage.tree.TreeEditor;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 
 /**
- * A transaction's row changes: for each table, a tree from row key to the new row or {@link #DELETED}. Immutable, so a
- * savepoint only needs to keep a reference.
+ * A transaction's row changes: for each table, a store from row key to the new row or {@link #DELETED}, and whether the
+ * table was truncated before these changes. Immutable, so a savepoint only needs to keep a reference. The stores of a
+ * large write set have runs.
  */
 public final class WriteSet {
-    /** The tombstone for a deleted row. Compared by reference. */
-    public static final byte[] DELETED = new byte[0];
+    /** The marker for a deleted row. Compared by reference. */
+    public static final byte[] DELETED = SortedStore.NO_VALUE;
 
-    public static final WriteSet EMPTY = new WriteSet(new long[0], newArray(0), 0, 0);
+    public static final WriteSet EMPTY = new WriteSet(new TableWrites[0], 0);
 
     /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
-    private static final long ENTRY_BYTES = 2 * 16 + 40;
+    private static final long ENTRY_BYTES = 64;
 
-    private final long[] tableIds;
-    private final Tree<byte[]>[] changes;
-    private final long bytes;
+    private record TableWrites(long tableId, boolean truncated, SortedStore rows) {}
+
+    private final TableWrites[] tables;
     private final long writtenBytes;
 
-    private WriteSet(long[] tableIds, Tree<byte[]>[] changes, long bytes, long writtenBytes) {
-        this.tableIds = tableIds;
-        this.changes = changes;
-        this.bytes = bytes;
+    private WriteSet(TableWrites[] tables, long writtenBytes) {
+        this.tables = tables;
         this.writtenBytes = writtenBytes;
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes"})
-    private static Tree<byte[]>[] newArray(int length) {
-        return new Tree[length];
-    }
-
     public boolean isEmpty() {
-        return tableIds.length == 0;
+        return tables.length == 0;
     }
 
     public int tableCount() {
-        return tableIds.length;
+        return tables.length;
     }
 
     /** Returns the table at a zero-based position. Tables are ordered by their first change. */
     public long tableId(int position) {
-        return tableIds[position];
+        return tables[position].tableId;
     }
 
-    public Tree<byte[]> changes(int position) {
-        return changes[position];
+    public SortedStore changes(int position) {
+        return tables[position].rows;
     }
 
-    /** Returns the changes to a table, or an empty tree. */
-    public Tree<byte[]> changesOf(long tableId) {
-        for (int i = 0; i < tableIds.length; i++) {
-            if (tableIds[i] == tableId) {
-                return changes[i];
+    private int positionOf(long tableId) {
+        int position = 0;
+        while (position < tables.length && tables[position].tableId != tableId) {
+            position++;
+        }
+        return position;
+    }
+
+    /** Returns the changes to a table, or an empty store. */
+    public SortedStore changesOf(long tableId) {
+        int position = positionOf(tableId);
+        return position < tables.length ? changes(position) : SortedStore.empty();
+    }
+
+    /** Returns whether the table was truncated or rewritten, in which case all of its rows are in the write set. */
+    public boolean isTruncated(long tableId) {
+        int position = positionOf(tableId);
+        return position < tables.length && tables[position].truncated;
+    }
+
+    /** Returns the data to which a table's changes apply: none if the transaction created or truncated the table. */
+    public TableVersion baseIn(DatabaseVersion version, long tableId) {
+        TableVersion table = version.table(tableId);
+        return table == null || isTruncated(tableId) ? TableVersion.empty() : table;
+    }
+
+    public boolean hasTruncations() {
+        for (TableWrites table : tables) {
+            if (table.truncated) {
+                return true;
             }
         }
-        return Tree.empty();
+        return false;
+    }
+
+    /** Returns whether any changes have moved to runs. */
+    public boolean isSpilled() {
+        for (TableWrites table : tables) {
+            if (table.rows.hasRuns()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the number of changed rows. */
     public long size() {
         long size = 0;
-        for (Tree<byte[]> tree : changes) {
-            size += tree.size();
+        for (TableWrites table : tables) {
+            size += table.rows.size();
         }
         return size;
     }
 
-    /** Returns the estimated heap size of the rows added by {@link #put}. */
+    /** Returns the estimated heap size. */
     public long bytes() {
+        long bytes = 0;
+        for (TableWrites table : tables) {
+            bytes += table.rows.heapBytes();
+        }
         return bytes;
     }
 
-    /** Returns the cumulative size of all rows added by {@link #put}, including those overwritten since. */
+    /** Returns the cumulative size of all rows added by {@link #put}, including those overwritten or spilled since. */
     public long writtenBytes() {
         return writtenBytes;
     }
 
-    /** Returns a copy with a table's changes replaced. The size estimates are not updated. */
-    public WriteSet with(long tableId, Tree<byte[]> changed) {
-        return with(tableId, changed, bytes, writtenBytes);
+    /** Returns a copy with a table's changed rows replaced. */
+    public WriteSet with(long tableId, SortedStore changed) {
+        return with(tableId, isTruncated(tableId), changed, 0);
     }
 
-    private WriteSet with(long tableId, Tree<byte[]> changed, long newBytes, long newWrittenBytes) {
-        for (int i = 0; i < tableIds.length; i++) {
-            if (tableIds[i] == tableId) {
-                Tree<byte[]>[] copy = changes.clone();
-                copy[i] = changed;
-                return new WriteSet(tableIds, copy, newBytes, newWrittenBytes);
+    /** Returns a copy that removes all rows of a table. */
+    public WriteSet truncate(long tableId) {
+        return with(tableId, true, SortedStore.empty(), 0);
+    }
+
+    /** Returns a copy with all truncations, but with the changed rows of only the selected table IDs. */
+    public WriteSet retainRows(LongPredicate retained) {
+        WriteSet result = EMPTY;
+        for (TableWrites table : tables) {
+            if (retained.test(table.tableId)) {
+                result = result.with(table.tableId, table.truncated, table.rows, 0);
+            } else if (table.truncated) {
+                result = result.truncate(table.tableId);
             }
         }
-        long[] ids = Arrays.copyOf(tableIds, tableIds.length + 1);
-        ids[tableIds.length] = tableId;
-        Tree<byte[]>[] copy = Arrays.copyOf(changes, changes.length + 1);
-        copy[changes.length] = changed;
-        return new WriteSet(ids, copy, newBytes, newWrittenBytes);
+        return result;
+    }
+
+    private WriteSet with(long tableId, boolean truncated, SortedStore rows, long addedBytes) {
+        int position = positionOf(tableId);
+        TableWrites[] copy = Arrays.copyOf(tables, Math.max(tables.length, position + 1));
+        copy[position] = new TableWrites(tableId, truncated, rows);
+        return new WriteSet(copy, writtenBytes + addedBytes);
     }
 
     /** Returns a copy with one row written or deleted. */
     public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted) {
-        Tree<byte[]> before = changesOf(tableId);
-        long added = entryBytes(rowKey, rowOrDeleted);
-        long freed = entryBytes(rowKey, before.get(rowKey));
-        return with(tableId, before.put(rowKey, rowOrDeleted), bytes + added - freed, writtenBytes + added);
+        return with(
+                tableId,
+                isTruncated(tableId),
+                changesOf(tableId).put(rowKey, rowOrDeleted),
+                entryBytes(rowKey, rowOrDeleted));
     }
 
-    private static long entryBytes(byte[] rowKey, byte @Nullable [] row) {
-        return row == null ? 0 : ENTRY_BYTES + rowKey.length + row.length;
+    private static long entryBytes(byte[] rowKey, byte[] row) {
+        return ENTRY_BYTES + rowKey.length + row.length;
     }
 
     /** Starts a batch of writes to one table, which copies fewer tree nodes than repeated calls to {@link #put}. */
@@ -121,9 +168,8 @@ public final class WriteSet {
     /** A mutable copy of one table's changes. Not thread-safe. */
     public final class Editor {
         private final long tableId;
-        private final TreeEditor<byte[]> rows;
+        private final StoreEditor rows;
         private long added;
-        private long freed;
 
         private Editor(long tableId) {
             this.tableId = tableId;
@@ -136,7 +182,7 @@ public final class WriteSet {
 
         public void put(byte[] rowKey, byte[] row) {
             added += entryBytes(rowKey, row);
-            freed += entryBytes(rowKey, rows.put(rowKey, row));
+            rows.put(rowKey, row);
         }
 
         public long addedBytes() {
@@ -144,7 +190,7 @@ public final class WriteSet {
         }
 
         public WriteSet build() {
-            return with(tableId, rows.build(), bytes + added - freed, writtenBytes + added);
+            return with(tableId, isTruncated(tableId), rows.build(), added);
         }
     }
 }

@@ -8,10 +8,11 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
+import org.tarndb.txn.index.SortSpace;
 
 /**
  * The index entries for the rows in one transaction's write set. Computed on first use and then updated incrementally.
@@ -24,17 +25,31 @@ public final class WriteSetIndexes {
      * @param layout the layout used to decode the rows; the entries are recomputed if it changes
      * @param uncomputable the rows for which an index expression fails, by row key
      */
-    private record Cached(RowLayout layout, Tree<byte[]> changes, SortedStore entries, Tree<byte[]> uncomputable) {}
+    private record Cached(RowLayout layout, SortedStore changes, SortedStore entries, SortedStore uncomputable) {}
 
     @GuardedBy("this")
     private final Map<Long, Cached> cache = new HashMap<>();
+
+    private final SortSpace sorts;
+    private final Runnable cancellationCheck;
+
+    /** Creates a cache that never spills. */
+    public WriteSetIndexes() {
+        this(SortSpace.HEAP, () -> {});
+    }
+
+    /** Creates a cache that moves the entries for LSM tables to runs when they are large. */
+    public WriteSetIndexes(SortSpace sorts, Runnable cancellationCheck) {
+        this.sorts = sorts;
+        this.cancellationCheck = cancellationCheck;
+    }
 
     /**
      * Returns the index entries for the inserted and updated rows.
      *
      * @throws TarnException SQLSTATE class 22 if an index expression fails for a row written before the index existed
      */
-    public SortedStore entries(IndexEntries index, Tree<byte[]> changes) {
+    public SortedStore entries(IndexEntries index, SortedStore changes) {
         Cached current = cached(index, changes);
         Cursor<byte[]> uncomputable = current.uncomputable.cursor(KeyRange.all());
         if (uncomputable.next()) {
@@ -45,34 +60,37 @@ public final class WriteSetIndexes {
     }
 
     /** Returns the index entries, skipping rows for which an index expression fails. */
-    public SortedStore computableEntries(IndexEntries index, Tree<byte[]> changes) {
+    public SortedStore computableEntries(IndexEntries index, SortedStore changes) {
         return cached(index, changes).entries;
     }
 
-    private synchronized Cached cached(IndexEntries index, Tree<byte[]> changes) {
+    private synchronized Cached cached(IndexEntries index, SortedStore changes) {
         Cached cached = cache.get(index.index().id());
-        if (cached == null || cached.layout != index.layout()) {
-            cached = new Cached(index.layout(), Tree.empty(), SortedStore.empty(), Tree.empty());
+        if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
+            cached = new Cached(index.layout(), SortedStore.empty(), SortedStore.empty(), SortedStore.empty());
         }
         if (cached.changes == changes) {
             return cached;
         }
         StoreEditor entries = cached.entries.edit();
-        Tree<byte[]> uncomputable = cached.uncomputable;
-        DiffCursor<byte[]> diff = Tree.diff(cached.changes, changes);
+        StoreEditor uncomputable = cached.uncomputable.edit();
+        StoreSpace space = sorts.stores().space(index);
+        DiffCursor<byte[]> diff = changes.changesSince(cached.changes, KeyRange.all(), cancellationCheck);
         while (diff.next()) {
             byte[] key = diff.key();
             byte[] before = diff.before();
             if (before != null && before != WriteSet.DELETED) {
                 remove(index, entries, key, before);
-                uncomputable = uncomputable.remove(key);
+                uncomputable.remove(key);
             }
             byte[] after = diff.after();
             if (after != null && after != WriteSet.DELETED && !put(index, entries, key, after)) {
-                uncomputable = uncomputable.put(key, after);
+                uncomputable.put(key, after);
+                uncomputable = sorts.spillIfLarge(uncomputable, sorts.stores().space(index.table()), cancellationCheck);
             }
+            entries = sorts.spillIfLarge(entries, space, cancellationCheck);
         }
-        Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable);
+        Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable.build());
         cache.put(index.index().id(), current);
         return current;
     }
@@ -80,7 +98,7 @@ public final class WriteSetIndexes {
     private static void remove(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         byte[] key = index.keyIfComputable(row);
         if (key != null) {
-            entries.remove(IndexEntries.join(key, rowKey));
+            entries.delete(IndexEntries.join(key, rowKey));
         }
     }
 
@@ -89,7 +107,7 @@ public final class WriteSetIndexes {
         try {
             byte[] entry = index.entry(row, rowKey);
             if (entry != null) {
-                entries.put(entry, index.value(row));
+                entries.insert(entry, index.value(row));
             }
             return true;
         } catch (TarnException e) {

@@ -69,7 +69,7 @@ class DifferencesTest {
             editor.remove(key(id));
             after.remove(id);
         } else if (kind == 1 && row != null) {
-            editor.put(key(id), LAYOUT.stamp(bytes(row), 1, id)); // an update that changes nothing
+            editor.put(key(id), LAYOUT.stamp(bytes(row), 1, id, 0)); // an update that changes nothing
         } else {
             editor.put(key(id), bytes("new " + kind));
             after.put(id, "new " + kind);

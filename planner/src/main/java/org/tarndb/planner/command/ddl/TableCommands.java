@@ -33,7 +33,6 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
@@ -42,7 +41,6 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.view.RowCursor;
 
 /** CREATE TABLE and TRUNCATE. */
 public final class TableCommands {
@@ -181,15 +179,21 @@ public final class TableCommands {
     /** Empties or drops the temporary tables that have an ON COMMIT action, which are given by ID. */
     public static void runOnCommit(Map<Long, OnCommit> actions, StatementScope scope) {
         List<TableDef> dropped = new ArrayList<>();
+        List<TableDef> emptied = new ArrayList<>();
         actions.forEach((id, action) -> {
             TableDef table = scope.view().catalog().table(id);
             if (table != null && action == OnCommit.DROP) {
                 dropped.add(table);
             } else if (table != null) {
-                deleteAll(table, scope, Cancellation.never());
+                emptied.add(table);
             }
         });
         new Dependencies(scope.schema()).drop(dropped, true);
+        if (emptied.stream()
+                .anyMatch(table ->
+                        scope.view().table(table).scan(KeyRange.all(), false).next())) {
+            scope.schema().truncate(emptied);
+        }
     }
 
     /** Returns the unvalidated value of each table option, with null for DEFAULT. */
@@ -216,50 +220,27 @@ public final class TableCommands {
         return options;
     }
 
-    /**
-     * Deletes the rows one by one, so that locking, rollback and online builds treat TRUNCATE like any other write.
-     * Referential actions do not run.
-     */
     static void truncate(DdlContext ddl, Truncate node) {
         List<TableDef> tables = new ArrayList<>(
                 node.tables().stream().map(ddl.names()::requireTable).distinct().toList());
-        for (int i = 0; i < tables.size(); i++) {
+        for (int i = 0; node.behavior() == DropBehavior.CASCADE && i < tables.size(); i++) {
             for (ForeignKeyReference reference :
                     ddl.names().catalog().referencesTo(tables.get(i).id())) {
                 if (reference.key().isEnforced() && !tables.contains(reference.table())) {
-                    if (node.behavior() != DropBehavior.CASCADE) {
-                        throw referencedError(tables.get(i), reference);
-                    }
+
                     tables.add(reference.table());
                 }
             }
         }
+        ddl.schema().truncate(tables);
         for (TableDef table : tables) {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.dependencies().sequencesOwnedBy(table)) {
-                    ddl.schema().blockWriters(table);
+
                     ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
                     ddl.schema().restartSequence(sequence, sequence.options().start());
                 }
             }
-            deleteAll(table, ddl.scope(), ddl.session().cancellation());
-        }
-    }
-
-    private static TarnException referencedError(TableDef table, ForeignKeyReference reference) {
-        return new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "cannot truncate a table referenced in a foreign key constraint")
-                .withDetail("Table \"" + reference.table().name() + "\" references \"" + table.name()
-                        + "\" through constraint \"" + reference.key().name() + "\".")
-                .withHint("Truncate both tables in one statement, or use TRUNCATE ... CASCADE.");
-    }
-
-    private static void deleteAll(TableDef table, StatementScope scope, Cancellation cancellation) {
-        RowCursor rows = scope.view().table(table).scan(KeyRange.all(), false);
-        while (rows.next()) {
-            cancellation.throwIfCancelled();
-            scope.rows().truncate(table, rows.key(), rows.row());
         }
     }
 }

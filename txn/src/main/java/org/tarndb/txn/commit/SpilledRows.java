@@ -1,0 +1,237 @@
+package org.tarndb.txn.commit;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.EntryChange;
+import org.tarndb.txn.index.EntryChangeSorter;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The spilled changes to one table, converted to a layer of runs for the rows and one for each index. The changed rows
+ * are locked, so the layers apply to any later version that has the same indexes and build cursors. Not thread-safe.
+ */
+final class SpilledRows {
+    /** The maximum number of concurrently changed rows whose unique keys are checked under the latch. */
+    private static final long LATCHED_CHECKS = 64;
+
+    /** The number of times that a build may outdate an index layer before the commit restarts that build. */
+    private static final int MAX_ATTEMPTS = 3;
+
+    private record IndexLayer(BuildCursor cursor, UnaryOperator<SortedStore> changes, int attempts) {}
+
+    private final long tableId;
+    private final SortedStore changes;
+    private final boolean checksUniqueness;
+    private final SortSpace sorts;
+    private final Runnable cancellationCheck;
+    private final Map<Long, IndexLayer> indexLayers = new HashMap<>();
+    private @Nullable UnaryOperator<SortedStore> rowLayer;
+
+    /** The rows whose unique keys are known not to conflict with the changes. */
+    private SortedStore checkedRows = SortedStore.empty();
+
+    SpilledRows(
+            long tableId, SortedStore changes, boolean checksUniqueness, SortSpace sorts, Runnable cancellationCheck) {
+        this.tableId = tableId;
+        this.changes = changes;
+        this.checksUniqueness = checksUniqueness;
+        this.sorts = sorts;
+        this.cancellationCheck = cancellationCheck;
+    }
+
+    /**
+     * Writes the layers that a version needs, and applies them. Must run outside the commit latch.
+     *
+     * @param version a version that has the transaction's catalog changes and truncations
+     * @throws TarnException UNIQUE_VIOLATION, SQLSTATE class 22, DISK_FULL or IO_ERROR
+     */
+    DatabaseVersion prepare(DatabaseVersion version) {
+        TableDef table = tableIn(version);
+        TableVersion before = Objects.requireNonNull(version.table(tableId));
+        if (rowLayer == null) {
+            rowLayer = writeRows(before.rows());
+            checkedRows = before.rows();
+        }
+        for (IndexEntries index : table.entries()) {
+            IndexVersion entries = indexIn(before, index);
+            if (applyTo(entries) == null) {
+                IndexLayer outdated = indexLayers.get(entries.indexId());
+                indexLayers.put(
+                        entries.indexId(),
+                        new IndexLayer(
+                                entries.cursor(),
+                                writeIndex(index, before),
+                                outdated == null ? 1 : outdated.attempts + 1));
+            }
+        }
+        return Objects.requireNonNull(applyTo(version, false));
+    }
+
+    /**
+     * Applies the layers, or returns null if {@link #prepare} must run again.
+     *
+     * @param bounded whether to return null rather than check many concurrent changes
+     */
+    @Nullable
+    DatabaseVersion applyTo(DatabaseVersion version, boolean bounded) {
+        TableDef table = tableIn(version);
+        TableVersion before = Objects.requireNonNull(version.table(tableId));
+        TableVersion after = before.withRows(Objects.requireNonNull(rowLayer).apply(before.rows()));
+        for (IndexVersion index : before.indexes()) {
+            IndexVersion changed = applyTo(index);
+            if (changed == null) {
+                return null;
+            }
+            after = after.withIndex(changed);
+        }
+        return checkConcurrentRows(table, before.rows(), after, bounded) ? version.withTable(tableId, after) : null;
+    }
+
+    private @Nullable IndexVersion applyTo(IndexVersion index) {
+        IndexLayer layer = indexLayers.get(index.indexId());
+        if (layer != null && layer.cursor == index.cursor()) {
+            return index.withEntries(layer.changes.apply(index.entries()));
+        }
+        return layer != null && layer.attempts >= MAX_ATTEMPTS && !index.isComplete()
+                ? IndexVersion.startBuild(index.indexId())
+                : null;
+    }
+
+    private TableDef tableIn(DatabaseVersion version) {
+        TableDef table = version.catalog().table(tableId);
+        if (table == null) {
+            throw ChangeApplier.tableDroppedError();
+        }
+        return table;
+    }
+
+    private static IndexVersion indexIn(TableVersion table, IndexEntries index) {
+        return Objects.requireNonNull(table.index(index.index().id()));
+    }
+
+    private UnaryOperator<SortedStore> writeRows(SortedStore before) {
+        try (StoreLoader layer = sorts.stores().diskSpace(null).loader(0)) {
+            for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
+                cancellationCheck.run();
+                byte[] row = rows.value();
+                boolean exists = before.get(rows.key()) != null;
+                if (exists && row == WriteSet.DELETED) {
+                    layer.delete(rows.key());
+                } else if (exists) {
+                    layer.replace(rows.key(), row);
+                } else if (row != WriteSet.DELETED) {
+                    layer.add(rows.key(), row);
+                }
+            }
+            return layer.buildLayer();
+        }
+    }
+
+    private UnaryOperator<SortedStore> writeIndex(IndexEntries index, TableVersion before) {
+        try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
+            for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
+                cancellationCheck.run();
+                byte[] row = rows.value();
+                EntryChange change = EntryChange.of(
+                        index, rows.key(), before.rows().get(rows.key()), row == WriteSet.DELETED ? null : row, false);
+                if (change != null) {
+                    sorter.add(rows.key(), change);
+                }
+            }
+            IndexVersion existing = indexIn(before, index);
+            return sorter.write(
+                    existing.cursor(), checksUniqueness ? new UniqueCheck(index, existing.entries()) : entry -> {});
+        }
+    }
+
+    /**
+     * Checks the rows that were committed since the last call. Key locks miss a conflict if the index was registered
+     * between the two writes. Returns false if there are too many rows.
+     */
+    private boolean checkConcurrentRows(TableDef table, SortedStore rows, TableVersion after, boolean bounded) {
+        if (rows != checkedRows && table.indexes().stream().anyMatch(IndexDef::unique)) {
+            if (bounded && !rows.isNear(checkedRows)) {
+                return false;
+            }
+            DiffCursor<byte[]> others = rows.changesSince(checkedRows);
+            for (long count = 0; others.next(); count++) {
+                if (bounded && count == LATCHED_CHECKS) {
+                    return false;
+                }
+                for (IndexEntries index : table.entries()) {
+                    checkConcurrentRow(index, indexIn(after, index).entries(), others);
+                }
+            }
+        }
+        checkedRows = rows;
+        return true;
+    }
+
+    private void checkConcurrentRow(IndexEntries index, SortedStore entries, DiffCursor<byte[]> other) {
+        byte[] row = other.after();
+        byte[] key = row == null || !index.index().unique() ? null : index.keyIfComputable(row);
+        if (key != null && index.mustBeUnique(key)) {
+            byte[] holder = DuplicateKeys.findDuplicate(entries, index, key, other.key());
+            if (holder != null && changes.get(holder) != null) {
+                throw DuplicateKeys.uniqueViolation(index.table(), index, key, other.key());
+            }
+        }
+    }
+
+    /** A check of ascending new entries against each other and against the entries that remain. */
+    private final class UniqueCheck implements Consumer<byte[]> {
+        private final IndexEntries index;
+        private final SortedStore existing;
+        private byte @Nullable [] previous;
+
+        UniqueCheck(IndexEntries index, SortedStore existing) {
+            this.index = index;
+            this.existing = existing;
+        }
+
+        @Override
+        public void accept(byte[] entry) {
+            if (index.mustBeUnique(entry)) {
+                byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
+                byte[] holder = previous != null && IndexLoader.haveSameKey(index, previous, entry)
+                        ? index.rowKey(previous)
+                        : findRemainingHolder(key);
+                if (holder != null) {
+                    throw DuplicateKeys.uniqueViolation(index.table(), index, key, holder);
+                }
+                previous = entry;
+            }
+        }
+
+        private byte @Nullable [] findRemainingHolder(byte[] key) {
+            for (Cursor<byte[]> entries = existing.lookup(key); entries.next(); ) {
+                byte[] holder = index.rowKey(entries);
+                byte[] row = changes.get(holder);
+                if (row == null || (row != WriteSet.DELETED && Arrays.equals(key, index.keyIfComputable(row)))) {
+                    return holder;
+                }
+            }
+            return null;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package org.tarndb.txn.index;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.sort.EntrySorter;
+import org.tarndb.storage.sort.SortOptions;
+import org.tarndb.storage.sort.SortedEntries;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.txn.memory.SortMemory;
+
+/** An external sort that turns the changes to an index into a layer of runs. Not thread-safe. */
+public final class EntryChangeSorter implements AutoCloseable {
+    // The first byte of a sorted value.
+    private static final byte ADD = 0;
+    private static final byte REPLACE = 1;
+    private static final byte DELETE = 2;
+
+    private final IndexEntries index;
+    private final SortSpace space;
+    private final Runnable cancellationCheck;
+    private final SortMemory memory;
+    private final EntrySorter sorter;
+
+    public EntryChangeSorter(IndexEntries index, long rows, SortSpace space, Runnable cancellationCheck) {
+        this.index = index;
+        this.space = space;
+        this.cancellationCheck = cancellationCheck;
+        this.memory = space.reserve(rows, 2 * space.spillBytes());
+        try {
+            this.sorter = new EntrySorter(
+                    new SortOptions(memory.bytes(), space.files(), cancellationCheck, bytes -> {}), 2 * rows, true);
+        } catch (RuntimeException | Error e) {
+            memory.close();
+            throw e;
+        }
+    }
+
+    public void add(byte[] rowKey, EntryChange change) {
+        add(change.removedKey(), rowKey, DELETE, IndexEntries.NO_VALUE);
+        add(change.writtenKey(), rowKey, change.replaces() ? REPLACE : ADD, change.value());
+    }
+
+    private void add(byte @Nullable [] key, byte[] rowKey, byte operation, byte[] value) {
+        if (key != null) {
+            byte[] entry = IndexEntries.join(key, rowKey);
+            sorter.add(
+                    entry,
+                    0,
+                    entry.length,
+                    ByteBuffer.allocate(1 + value.length)
+                            .put(operation)
+                            .put(value)
+                            .array());
+        }
+    }
+
+    /**
+     * Writes the changes of the rows that the cursor covers, and returns a function that lays them over the index.
+     *
+     * @param onAdded receives all new entries in order, whether or not the cursor covers them
+     */
+    public UnaryOperator<SortedStore> write(BuildCursor cursor, Consumer<byte[]> onAdded) {
+        try (StoreLoader layer = space.stores().diskSpace(index).loader(0)) {
+            for (SortedEntries sorted = sorter.sort(); sorted.next(); ) {
+                cancellationCheck.run();
+                byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
+                byte[] tagged = Objects.requireNonNull(sorted.value());
+                if (tagged[0] == ADD) {
+                    onAdded.accept(entry);
+                }
+                if (cursor == BuildCursor.END || cursor.covers(index.rowKey(entry))) {
+                    byte[] value = Arrays.copyOfRange(tagged, 1, tagged.length);
+                    switch (tagged[0]) {
+                        case ADD -> layer.add(entry, value);
+                        case REPLACE -> layer.replace(entry, value);
+                        default -> layer.delete(entry);
+                    }
+                }
+            }
+            return layer.buildLayer();
+        }
+    }
+
+    @Override
+    public void close() {
+        sorter.close();
+        memory.close();
+    }
+}

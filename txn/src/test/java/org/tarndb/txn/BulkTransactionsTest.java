@@ -1,0 +1,284 @@
+package org.tarndb.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.isolation.IsolationLevel;
+
+/** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
+class BulkTransactionsTest {
+    private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults()
+            .withMemoryLimitBytes(1 << 20)
+            .withStorage(
+                    StorageOptions.defaults().withDefaultEngine(TableEngine.LSM).withMemtableBytes(16 << 10));
+    private static final int SEEDS = 10 * Integer.getInteger("tarn.test.budget", 1);
+
+    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private TestDatabase db = open(files, 1);
+    private int clients;
+
+    private static TestDatabase open(SimulatedFileSystem image, long seed) {
+        return TestDatabase.onYieldingFiles(seed, image, OPTIONS, BuildOptions.DEFAULT.withStepRows(10), name -> false);
+    }
+
+    private void reopen(SimulatedFileSystem image, long seed) {
+        db.close();
+        files = image;
+        db = open(image, seed);
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+    }
+
+    private Call<?> submit(Runnable action) {
+        return db.scheduler.actor("client " + ++clients).submit(action::run);
+    }
+
+    private Call<?> start(Runnable action) {
+        Call<?> call = submit(action);
+        db.scheduler.runUntilIdle();
+        return call;
+    }
+
+    /** Runs an action to its end. Time passes, because writers and builds are throttled. */
+    private Call<?> finish(Runnable action) {
+        Call<?> call = start(action);
+        for (int i = 0; i < 1000 && !call.isDone(); i++) {
+            db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(10));
+            db.scheduler.runUntilIdle();
+        }
+        assertTrue(call.isDone());
+        return call;
+    }
+
+    private void run(Runnable action) {
+        finish(action).result();
+    }
+
+    private void commit(Consumer<Transaction> body) {
+        Transaction transaction = db.begin();
+        try {
+            body.accept(transaction);
+            transaction.commit();
+        } finally {
+            transaction.rollback();
+        }
+    }
+
+    private static void execute(Transaction transaction, Consumer<StatementScope> body) {
+        transaction.execute("SQL", Cancellation.never(), scope -> {
+            body.accept(scope);
+            return 0;
+        });
+    }
+
+    private void insert(Transaction transaction, long from, long to) {
+        execute(
+                transaction,
+                scope -> rows(from, to).keySet().forEach(a -> scope.rows().insert(db.table(), db.row(a, a))));
+    }
+
+    private void truncate(Transaction transaction) {
+        execute(transaction, scope -> scope.schema().truncate(List.of(db.table())));
+    }
+
+    private static Map<Long, Object> rows(long from, long to) {
+        Map<Long, Object> rows = new TreeMap<>();
+        for (long a = from; a < to; a++) {
+            rows.put(a, a);
+        }
+        return rows;
+    }
+
+    private void assertRows(Map<Long, Object> expected) {
+        assertEquals(expected, db.rows());
+        db.checkInvariants();
+        db.checkNoLeaks();
+        assertFalse(files.allFiles().toString().contains(".sort"), "temporary files remain");
+    }
+
+    @Test
+    void escalatedLockBlocksWritersUntilRollbackToSavepoint() {
+        Transaction large = db.begin();
+        Savepoint savepoint = large.savepoint();
+        run(() -> insert(large, 0, 1500));
+        assertTrue(db.database.locks().heldCount() < 600);
+        Call<?> writer = start(() -> commit(other -> insert(other, 1499, 1500)));
+        assertTrue(writer.isBlocked());
+        run(() -> large.rollbackTo(savepoint));
+        writer.result();
+
+        run(() -> insert(large, 1498, 1499));
+        Call<?> duplicate = start(() -> commit(other -> insert(other, 1498, 1499)));
+        assertTrue(duplicate.isBlocked(), "rows must be locked again");
+        run(large::commit);
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                duplicate.failure(TarnException.class).code());
+        assertRows(rows(1498, 1500));
+    }
+
+    @Test
+    void waitsForOtherWritersOnlyWhenMemoryIsShort() {
+        Transaction small = db.begin();
+        Transaction large = db.begin();
+        run(() -> insert(small, 0, 1));
+        run(() -> insert(large, 1, 1000));
+        Call<?> more = start(() -> insert(large, 1000, 5000));
+        assertTrue(more.isBlocked());
+        run(small::commit);
+        more.result();
+        run(large::commit);
+        assertRows(rows(0, 5000));
+    }
+
+    @Test
+    void truncationKeepsSnapshotsAndFailsSerializableReaders() {
+        run(() -> commit(load -> insert(load, 0, 200)));
+        Transaction reader = db.database.begin(IsolationLevel.SERIALIZABLE, false);
+        assertEquals(200, reader.view().table(db.table()).count());
+        Transaction writer = db.begin();
+        run(() -> truncate(writer));
+        assertEquals(1, db.database.locks().heldCount());
+        assertEquals(0, writer.view().table(db.table()).estimate());
+        run(writer::commit);
+        run(db.database::checkpoint);
+        assertTrue(reader.view().table(db.table()).get(db.key(7)) != null);
+        run(() -> insert(reader, 500, 501));
+        assertEquals(
+                ErrorCode.SERIALIZATION_FAILURE,
+                finish(reader::commit).failure(TarnException.class).code());
+        assertRows(Map.of());
+    }
+
+    @Test
+    void commitsDuringOnlineBuildAndOtherCommits() {
+        run(() -> commit(load -> insert(load, 0, 300)));
+        SimulatedFileSystem loaded = files.kill();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            reopen(loaded.kill(), seed);
+            boolean truncates = seed % 2 == 0;
+            Transaction large = db.begin();
+            run(() -> {
+                for (long a = 0; a < 150; a++) {
+                    db.delete(large, a);
+                }
+                insert(large, 300, 400);
+            });
+            IndexBuild build = db.startBuild("I", true);
+            Call<?> commit = submit(() -> {
+                if (truncates) {
+                    truncate(large);
+                    insert(large, 150, 410);
+                }
+                large.commit();
+            });
+            run(() -> {
+                for (long a : rows(400, truncates ? 400 : 410).keySet()) {
+                    commit(small -> insert(small, a, a + 1));
+                }
+                build.await(Cancellation.never());
+            });
+            commit.result();
+            assertRows(rows(150, 410));
+            assertEquals(260, db.entries("I").size());
+            reopen(files.crash(seed), seed);
+            assertRows(rows(150, 410));
+        }
+    }
+
+    @Test
+    void rejectsDuplicateInIndexRegisteredAfterRowsWereWritten() {
+        SimulatedFileSystem empty = files.kill();
+        for (int seed = 0; seed < SEEDS; seed++) {
+            reopen(empty.kill(), seed);
+            Transaction large = db.begin();
+            run(() -> insert(large, 0, 200));
+            IndexBuild build = db.startBuild("I", true);
+            run(() -> build.await(Cancellation.never()));
+            int delay = 4 * (seed % 10);
+            Call<?> first = submit(large::commit);
+            Call<?> second = finish(() -> {
+                for (int i = 0; i < delay; i++) {
+                    db.scheduler.yieldTurn();
+                }
+                commit(small -> db.insert(small, 1000, 7L));
+            });
+            assertEquals(
+                    ErrorCode.UNIQUE_VIOLATION,
+                    (first.isFailed() ? first : second)
+                            .failure(TarnException.class)
+                            .code());
+            assertRows(first.isFailed() ? Map.of(1000L, 7L) : rows(0, 200));
+        }
+    }
+
+    private SimulatedFileSystem loadIndexed() {
+        run(() -> commit(load -> {
+            insert(load, 0, 100);
+            execute(load, scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true)));
+        }));
+        run(db.database::close);
+        return files;
+    }
+
+    private Call<?> replaceRows() {
+        return finish(() -> commit(large -> {
+            truncate(large);
+            insert(large, 50, 150);
+        }));
+    }
+
+    @Test
+    void isAtomicAtEveryPowerFailure() {
+        SimulatedFileSystem loaded = loadIndexed();
+        boolean committed = false;
+        for (int cut = 0; !committed; cut++) {
+            reopen(loaded.kill(), cut);
+            files.cutPowerAt(files.changes() + cut);
+            committed = !replaceRows().isFailed();
+            reopen(files.crash(cut), cut);
+            assertRows(committed || db.rows().containsKey(149L) ? rows(50, 150) : rows(0, 100));
+        }
+    }
+
+    @Test
+    void fullDiskChangesNothing() {
+        SimulatedFileSystem loaded = loadIndexed();
+        boolean committed = false;
+        for (int writes = 0; !committed; writes++) {
+            reopen(loaded.kill(), writes);
+            files.fail(
+                    SimulatedFileSystem.Operation.WRITE,
+                    "*",
+                    writes,
+                    SimulatedFileSystem.ALWAYS,
+                    SimulatedFileSystem.Fault.DISK_FULL);
+            committed = !replaceRows().isFailed();
+            files.clearFaults();
+            assertTrue(writes > 0 || !committed);
+            assertRows(committed ? rows(50, 150) : rows(0, 100));
+            replaceRows().result();
+            assertRows(rows(50, 150));
+        }
+    }
+}
