@@ -118,7 +118,7 @@ final class DumpCommand extends BaseCommand {
         }
     }
 
-    /** A writer that divides rows into COPY blocks, so that each block fits in the memory limit of a transaction. */
+    /** A writer that divides rows into COPY blocks, so that a memory table can be loaded within the memory limit. */
     private static final class CopyBlocks extends Writer {
         private static final int BLOCK_CHARS = 1 << 20;
 

@@ -255,7 +255,7 @@ class BulkTransactionsTest {
         for (int cut = 0; !committed; cut++) {
             reopen(loaded.kill(), cut);
             files.cutPowerAt(files.changes() + cut);
-            committed = !replaceRows().isFailed();
+            committed = replaceRows().failure() == null;
             reopen(files.crash(cut), cut);
             assertRows(committed || db.rows().containsKey(149L) ? rows(50, 150) : rows(0, 100));
         }
@@ -269,11 +269,11 @@ class BulkTransactionsTest {
             reopen(loaded.kill(), writes);
             files.fail(
                     SimulatedFileSystem.Operation.WRITE,
-                    "*",
+                    "**",
                     writes,
                     SimulatedFileSystem.ALWAYS,
                     SimulatedFileSystem.Fault.DISK_FULL);
-            committed = !replaceRows().isFailed();
+            committed = replaceRows().failure() == null;
             files.clearFaults();
             assertTrue(writes > 0 || !committed);
             assertRows(committed ? rows(50, 150) : rows(0, 100));

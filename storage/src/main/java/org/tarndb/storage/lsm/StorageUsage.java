@@ -40,6 +40,8 @@ public record StorageUsage(
             runs += status.runs();
             maxLayers = Math.max(maxLayers, status.compactableLayers());
             debtBytes += status.compactionDebtBytes();
+            // A spilled commit leaves a memtable below its runs, which compactions cannot cross.
+            dumpDue |= status.compactableLayers() < status.layers() && status.damagedRuns() == 0;
             dumpDue |= status.slowedByTombstones() && status.compactionDebtBytes() == 0 && status.heapBytes() > 0;
         }
         return new StorageUsage(
