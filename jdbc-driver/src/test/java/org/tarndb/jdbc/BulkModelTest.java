@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -14,6 +15,8 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs random bulk statements on a database that spills and escalates after a few dozen rows. The model is an in-memory
@@ -77,6 +80,33 @@ class BulkModelTest {
                     }
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        DELETE FROM p                          | INSERT INTO c VALUES (1, 2000)
+        UPDATE p SET u = -u                    | INSERT INTO d VALUES (2000)
+        UPDATE p SET u = -u                    | INSERT INTO p VALUES (0, -2000)
+        INSERT INTO c SELECT id, id FROM p     | DELETE FROM p WHERE id = 2000
+        SELECT id FROM p ORDER BY 1 FOR SHARE  | UPDATE p SET v = 1 WHERE id = 2000
+        TRUNCATE p CASCADE                     | INSERT INTO c VALUES (1, 2000)""")
+    void tableLocksExcludeConflictingWrites(String bulk, String conflicting, @TempDir Path directory)
+            throws SQLException {
+        String url = "jdbc:tarn:" + directory + ";sync=off;default_engine=lsm;memory_limit=1MB;lock_timeout=1ms";
+        try (Connection first = DriverManager.getConnection(url);
+                Connection second = DriverManager.getConnection(url)) {
+            run(first, SCHEMA + "; INSERT INTO p SELECT i, i FROM generate_series(1, 2000) i");
+            run(first, "BEGIN");
+            run(first, bulk);
+            assertEquals(
+                    "55P03",
+                    assertThrows(
+                                    SQLException.class,
+                                    () -> second.createStatement().execute(conflicting))
+                            .getSQLState());
+            run(first, "ROLLBACK");
+            assertEquals("1", run(second, conflicting));
         }
     }
 

@@ -211,7 +211,8 @@ class SmallHeapTest {
         public static void main(String[] args) throws Exception {
             Path directory = Path.of(args[0].substring("jdbc:tarn:".length(), args[0].indexOf(';')));
             Path file = directory.resolveSibling("rows");
-            Statement statement = DriverManager.getConnection(args[0]).createStatement();
+            Statement statement = DriverManager.getConnection(args[0] + ";allowed_locations=" + file.getParent())
+                    .createStatement();
             for (String sql : List.of(
                     "CREATE TABLE p AS SELECT i id, rpad(i::text, 1200) s FROM generate_series(1, " + ROWS + ") i",
                     "ALTER TABLE p ADD PRIMARY KEY (id)",

@@ -57,8 +57,8 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * Returns a copy of a row that ends with the ID of the transaction that writes it. Like PostgreSQL's {@code xmin},
-     * the stamp distinguishes versions of a row that have the same values.
+     * Returns a copy of a row that ends with the ID of the transaction and the number of the statement that write it.
+     * Like PostgreSQL's {@code xmin} and {@code cmin}, the stamp distinguishes versions of a row that have the same values.
      */
     public byte[] stamp(byte[] row, long epoch, long number, long statement) {
         int end = valuesEnd(row);

@@ -16,11 +16,20 @@ import org.tarndb.storage.tree.KeyRange;
  * result is cached; a large one is recomputed to bound memory use. Not thread-safe.
  */
 final class Differences {
-    /** Limits the cache to a few megabytes. */
-    private static final int MAX_CACHED = 1 << 16;
+    /** The rows count toward this limit, because those read from runs are copies. */
+    private static final long MAX_CACHED_BYTES = 8 << 20;
+
+    private static final int DIFFERENCE_BYTES = 80;
 
     /** A changed row. {@code before} is null for an insert, and {@code after} is null for a delete. */
-    record Difference(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {}
+    record Difference(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
+        long heapBytes() {
+            return (long) DIFFERENCE_BYTES
+                    + key.length
+                    + (before == null ? 0 : before.length)
+                    + (after == null ? 0 : after.length);
+        }
+    }
 
     private final SortedStore before;
     private final SortedStore after;
@@ -38,11 +47,14 @@ final class Differences {
 
     private static @Nullable List<Difference> collect(Iterator<Difference> all, Runnable check) {
         List<Difference> collected = new ArrayList<>();
+        long bytes = 0;
         while (all.hasNext()) {
-            if (collected.size() == MAX_CACHED) {
+            Difference difference = all.next();
+            bytes += difference.heapBytes();
+            if (bytes > MAX_CACHED_BYTES) {
                 return null;
             }
-            collected.add(all.next());
+            collected.add(difference);
             check.run();
         }
         return collected;
