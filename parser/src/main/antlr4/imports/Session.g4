@@ -50,6 +50,10 @@ setSchema
     : SET SCHEMA (identifier | STRING)
     ;
 
+setNames
+    : SET NAMES STRING
+    ;
+
 setTimeZone
     : SET scope=(SESSION | LOCAL)? TIME ZONE assignable
     ;
@@ -95,6 +99,7 @@ sessionAction
     | DECLARE identifier (INSENSITIVE | NO SCROLL)* CURSOR ((WITH | WITHOUT) HOLD)? FOR query # declareCursor
     | (FETCH | MOVE) (NEXT | FORWARD? (EXACT_NUMBER | ALL)?) (FROM | IN)? identifier          # fetchCursor
     | CLOSE (identifier | ALL)                                                                # closeCursor
+    | UNLISTEN (identifier | STAR)                                                            # unlisten
     | DISCARD (ALL | PLANS | SEQUENCES | TEMP | TEMPORARY)                                    # discard
     ;
 

@@ -70,7 +70,7 @@ final class ServerCommand extends BaseCommand {
             Signals.register("TERM", stop::countDown);
             Signals.register("INT", stop::countDown);
             for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
-                console().println("Note: %s", warning.getMessage());
+                console().println("Note: %s", String.valueOf(warning.getMessage()));
             }
             String address = show(statement, "listen_addresses");
             console()

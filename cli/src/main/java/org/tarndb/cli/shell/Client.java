@@ -22,6 +22,7 @@ import org.tarndb.cli.shell.output.ResultRows;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */
 final class Client implements AutoCloseable {
+    private static final String SUCCESSFUL_COMPLETION = "00000";
     private static final String QUERY_CANCELED = "57014";
     private static final String PUBLISH_PROGRESS = """
             SELECT lower(phase) || ' ' || table_name, rows_done, rows_total, rows_per_second
@@ -138,7 +139,8 @@ final class Client implements AutoCloseable {
 
     private void printWarnings(@Nullable SQLWarning first) {
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
-            output.notice("WARNING: " + warning.getMessage());
+            output.notice((SUCCESSFUL_COMPLETION.equals(warning.getSQLState()) ? "NOTICE: " : "WARNING: ")
+                    + warning.getMessage());
         }
     }
 

@@ -93,7 +93,7 @@ final class Backend {
         cancelKey = key;
         transport.out().begin('K').int32(opened.processId()).bytes(key).end();
         QueryProcessor processor =
-                new QueryProcessor(opened, transport, new Notices(opened.session(), transport, listener::nanoTime));
+                new QueryProcessor(opened, transport, new Notices(opened, transport, listener::nanoTime));
         queries = processor;
         processor.run();
     }

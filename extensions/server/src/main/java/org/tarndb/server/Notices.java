@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.IndexBuildProgress;
+import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.server.protocol.MessageWriter;
 
@@ -50,11 +50,12 @@ final class Notices {
     private boolean building;
     private long lastProgressNanos;
 
-    Notices(Session session, Transport transport, LongSupplier clock) {
-        this.session = session;
+    Notices(RemoteSession remote, Transport transport, LongSupplier clock) {
+        this.session = remote.session();
         this.out = transport.out();
         this.clock = clock;
-        session.setWarningListener(message -> send(Severity.WARNING, message, null));
+        session.setWarningListener(message -> send(Severity.WARNING, message));
+        remote.setNoticeListener(message -> send(Severity.NOTICE, message));
         session.setBuildListener(this::reportProgress);
     }
 
@@ -84,17 +85,16 @@ final class Notices {
         send(
                 due ? Severity.NOTICE : Severity.DEBUG,
                 progress.activity() + ": " + progress.rowsDone() + " of " + progress.rowsTotal() + " rows, "
-                        + progress.rowsPerSecond() + " rows/s",
-                "IndexBuildProgress");
+                        + progress.rowsPerSecond() + " rows/s");
     }
 
-    private void send(Severity severity, String message, @Nullable String routine) {
+    private void send(Severity severity, String message) {
         String minimum = Objects.requireNonNull(session.setting("client_min_messages"));
         if (severity.compareTo(Severity.valueOf(minimum.replaceAll("\\d", "").toUpperCase(Locale.ROOT))) < 0) {
             return;
         }
         try {
-            out.notice(severity.name(), severity == Severity.WARNING ? "01000" : "00000", message, routine);
+            out.notice(severity.name(), severity == Severity.WARNING ? "01000" : "00000", message);
             out.flush();
         } catch (IOException e) {
             session.stop();

@@ -452,6 +452,30 @@ class ProtocolTest {
     }
 
     @Test
+    void sendsNoticesAtRequestedLevel() throws IOException {
+        assertEquals(
+                "N(NOTICE) C(CREATE TABLE) N(NOTICE) C(DROP TABLE) Z(I)",
+                client.query("CREATE TABLE IF NOT EXISTS t (n int); DROP TABLE IF EXISTS nope"));
+        assertEquals("table \"nope\" does not exist, skipping", client.error.get('M'));
+        assertEquals(
+                "C(SET) C(DROP TABLE) Z(I)",
+                client.query("SET client_min_messages = warning; DROP TABLE IF EXISTS nope"));
+    }
+
+    @Test
+    void changesDefaultModesInsideTransaction() throws IOException {
+        assertEquals(
+                "C(BEGIN) C(SET) C(DELETE 0) C(SET) C(COMMIT) Z(I)",
+                client.query(
+                        "BEGIN; SET default_transaction_read_only = on; DELETE FROM t; SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE; COMMIT"));
+        assertEquals(
+                "T(25) D(serializable) C(SHOW) E(25006) Z(I)",
+                client.query("SHOW transaction_isolation; DELETE FROM t"));
+        assertEquals(
+                "C(CLOSE CURSOR ALL) C(UNLISTEN) C(SET) Z(I)", client.query("CLOSE ALL; UNLISTEN *; SET NAMES 'utf8'"));
+    }
+
+    @Test
     void reportsErrorFields() throws IOException {
         client.query("SELECT 'ä'; SELECT\n nope FROM t");
         assertEquals("21", client.error.get('P'));

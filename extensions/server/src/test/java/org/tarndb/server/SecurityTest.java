@@ -43,7 +43,7 @@ class SecurityTest {
         String url = "jdbc:tarn:" + directory + ";listen=127.0.0.1:0";
         Path file = directory.resolve("admin.password");
         try (Connection first = DriverManager.getConnection(url)) {
-            assertTrue(first.getWarnings().getMessage().contains("admin.password"));
+            assertTrue(first.getWarnings().toString().contains("admin.password"));
         }
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         String password = Files.readString(file).strip();

@@ -62,6 +62,7 @@ statement
     | setConstraints
     | setSchema
     | setTimeZone
+    | setNames
     | setDatabase
     | setVariable
     | resetVariable

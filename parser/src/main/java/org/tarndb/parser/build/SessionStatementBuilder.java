@@ -64,6 +64,11 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<Action> {
     }
 
     @Override
+    public Action visitUnlisten(TarnParser.UnlistenContext context) {
+        return new SessionStatement.Unlisten();
+    }
+
+    @Override
     public Action visitDiscard(TarnParser.DiscardContext context) {
         return context.TEMPORARY() != null
                 ? Discard.TEMP

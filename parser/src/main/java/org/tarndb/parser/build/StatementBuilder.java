@@ -248,6 +248,16 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
+    public Statement visitSetNames(TarnParser.SetNamesContext context) {
+        Position position = source.position(context);
+        return new SetVariable(
+                QualifiedName.of(new Identifier("client_encoding", false, position)),
+                false,
+                List.of(new Literal.StringLiteral(LiteralBuilder.unquote(context.STRING()), position)),
+                position);
+    }
+
+    @Override
     public Statement visitResetVariable(TarnParser.ResetVariableContext context) {
         Position position = source.position(context);
         return new SetVariable(

@@ -534,7 +534,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
                     ? out.add("CLOSE ALL")
                     : out.add("CLOSE ").name(node.name());
         }
-        return out.add("DISCARD " + action);
+        return out.add(action instanceof SessionStatement.Unlisten ? "UNLISTEN *" : "DISCARD " + action);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.planner.api;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.tarndb.storage.error.TarnException;
 
@@ -25,6 +26,9 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Returns the value of {@code pg_backend_pid()}. */
     int processId();
+
+    /** Sets the listener for messages that are less severe than warnings. */
+    void setNoticeListener(Consumer<String> listener);
 
     /** Sets a configuration parameter, and the value that RESET restores. */
     void setDefault(String name, String value);

@@ -53,6 +53,9 @@ public interface SessionServices {
         return List.of();
     }
 
+    /** Sends an informational message to a network client. Embedded connections ignore it. */
+    default void notice(String message) {}
+
     default int processId() {
         throw noSession();
     }

@@ -623,7 +623,11 @@ public final class DefaultSession implements Session {
     @Override
     public void setReadOnly(boolean readOnly) {
         requireOpen();
+        transaction.requireNotStarted("transaction read-write mode");
         transaction.setSessionReadOnly(readOnly);
+        if (transaction.isInBlock()) {
+            transaction.setNext(null, readOnly);
+        }
         readOnlyConnection = readOnly;
     }
 

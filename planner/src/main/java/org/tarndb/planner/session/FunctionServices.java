@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
@@ -22,10 +23,20 @@ final class FunctionServices implements SessionServices {
     private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
     private long lastMicros;
+    private Consumer<String> notices = message -> {};
 
     FunctionServices(DefaultSession session) {
         this.session = session;
         this.catalog = new DefaultSessionCatalog(session);
+    }
+
+    void setNoticeListener(Consumer<String> listener) {
+        notices = listener;
+    }
+
+    @Override
+    public void notice(String message) {
+        notices.accept(message);
     }
 
     @Override

@@ -80,7 +80,9 @@ final class SessionCommands {
         if (action instanceof SessionStatement.Close node) {
             return close(node.name());
         }
-        return Command.of("DISCARD " + action, control -> discard((Discard) action));
+        return action instanceof Discard target
+                ? Command.of("DISCARD " + target, control -> discard(target))
+                : Command.of("UNLISTEN", control -> {});
     }
 
     private void prepare(SessionStatement.Prepare node, Cancellation cancellation) {

@@ -352,6 +352,9 @@ final class SessionSettings {
     }
 
     private Parameter require(String name) {
+        if (name.equals("transaction_isolation") || name.equals("transaction_read_only")) {
+            session.transaction().requireNotStarted(name);
+        }
         version++;
         if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
             defineStored(name, "", ".*");

@@ -221,12 +221,16 @@ final class SessionTransaction {
     }
 
     void setSessionIsolation(IsolationLevel isolation) {
-        requireNotStarted("transaction isolation level");
+        if (inBlock) {
+            nextIsolation = isolation(); // The block keeps its level, even before its first statement.
+        }
         sessionIsolation = isolation;
     }
 
     void setSessionReadOnly(boolean readOnly) {
-        requireNotStarted("transaction read-write mode");
+        if (inBlock) {
+            nextReadOnly = readOnly();
+        }
         sessionReadOnly = readOnly;
     }
 
@@ -241,7 +245,7 @@ final class SessionTransaction {
         }
     }
 
-    private void requireNotStarted(String setting) {
+    void requireNotStarted(String setting) {
         if (open != null) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, setting + " must be set before any query")
                     .withHint("Commit or roll back the current transaction first.");

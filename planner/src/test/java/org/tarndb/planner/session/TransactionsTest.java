@@ -199,7 +199,7 @@ class TransactionsTest {
         assertEquals(IsolationLevel.REPEATABLE_READ, a.session().isolation());
         assertTrue(a.session().readOnly());
         a.fails(ErrorCode.ACTIVE_TRANSACTION, "SET TRANSACTION READ WRITE");
-        assertThrows(TarnException.class, () -> a.session().setIsolation(IsolationLevel.READ_COMMITTED));
+        assertThrows(TarnException.class, () -> a.session().set("transaction_isolation", "read_committed"));
         a.run("COMMIT");
         assertFalse(a.session().readOnly());
         a.run("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ");

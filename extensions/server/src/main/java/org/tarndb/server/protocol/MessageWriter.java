@@ -143,8 +143,8 @@ public final class MessageWriter {
     }
 
     /** Writes NoticeResponse. */
-    public void notice(String severity, String sqlState, String message, @Nullable String routine) throws IOException {
-        report('N', severity, sqlState, message).field('R', routine).int8(0).end();
+    public void notice(String severity, String sqlState, String message) throws IOException {
+        report('N', severity, sqlState, message).int8(0).end();
     }
 
     private MessageWriter report(char type, String severity, String sqlState, String message) {

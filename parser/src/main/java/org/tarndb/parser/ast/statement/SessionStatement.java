@@ -36,6 +36,9 @@ public record SessionStatement(Action action, Position position) implements Stat
     /** {@code CLOSE name}. A null name stands for ALL. */
     public record Close(@Nullable Identifier name) implements Action {}
 
+    /** {@code UNLISTEN}, which connection pools send. It has no effect, because there is no LISTEN. */
+    public record Unlisten() implements Action {}
+
     /** The forms of {@code DISCARD}. */
     public enum Discard implements Action {
         ALL,

@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -90,6 +91,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
     @Nullable
     SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists) {
         if (ifExists && names().find(name) == null) {
+            skipMissing(type, name.toString());
             return null;
         }
         String schema = names().resolve(name).schema();
@@ -136,10 +138,23 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return new TableName(schema, name.last().text());
     }
 
+    /** Reports that IF EXISTS found no object. */
+    void skipMissing(ObjectType type, String name) {
+        skip(type.name().toLowerCase(Locale.ROOT) + " \"" + name + "\" does not exist");
+    }
+
+    private void skip(String reason) {
+        session.context().session().services().notice(reason + ", skipping");
+    }
+
     /** Reserves the name of a new object. Returns false if it is in use and {@code ifNotExists} is true. */
     boolean reserve(TableName name, boolean ifNotExists) {
         if (ifNotExists) {
-            return !names().catalog().isNameInUse(name) && schema().tryReserveName(name);
+            boolean reserved = !names().catalog().isNameInUse(name) && schema().tryReserveName(name);
+            if (!reserved) {
+                skip("relation \"" + name.name() + "\" already exists");
+            }
+            return reserved;
         }
         schema().reserveName(name);
         return true;

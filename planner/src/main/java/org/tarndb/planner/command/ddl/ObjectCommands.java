@@ -77,6 +77,7 @@ final class ObjectCommands {
 
     static void dropSchema(DdlContext ddl, String name, boolean ifExists, boolean cascade) {
         if (ifExists && !ddl.names().catalog().schemas().contains(name)) {
+            ddl.skipMissing(ObjectType.SCHEMA, name);
             return;
         }
         if (cascade) {
@@ -104,6 +105,7 @@ final class ObjectCommands {
             TableName resolved = names.resolveIndex(name);
             // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
             if (node.ifExists() && !names.catalog().isNameInUse(resolved)) {
+                ddl.skipMissing(ObjectType.INDEX, resolved.name());
                 continue;
             }
             if (primaryKeyTable(names, name) != null) {

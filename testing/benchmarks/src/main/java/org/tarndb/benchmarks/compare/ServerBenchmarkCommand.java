@@ -39,8 +39,11 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     @Option(names = "--scale", paramLabel = "N", description = "Accounts in units of 100,000 (default: 10).")
     int scale = 10;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Length of each run and warm-up (default: 5).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Length of each run (default: 5).")
     int seconds = 5;
+
+    @Option(names = "--warmup", paramLabel = "N", description = "Unreported seconds per script (default: 10).")
+    int warmupSeconds = 10;
 
     @Option(names = "--heap", paramLabel = "SIZE", description = "Tarn's heap for the comparison (default: 2g).")
     String heap = "2g";
@@ -96,20 +99,21 @@ public final class ServerBenchmarkCommand extends BaseCommand {
         finish(start("pgbench", "-iq", "-s" + scale, address));
         console().println("%s", name);
         for (String script : List.of("select-only", "tpcb-like")) {
-            throughput(address, script, 2);
+            throughput(address, script, 1, Math.max(1, warmupSeconds));
             for (int clients : List.of(1, 8)) {
                 console()
                         .println(
                                 "  %-11s %d clients: %,9.0f transactions/s",
-                                script, clients, throughput(address, script, clients));
+                                script, clients, throughput(address, script, clients, seconds));
             }
         }
         measureBuild(address);
     }
 
-    private double throughput(String address, String script, int clients) throws IOException, InterruptedException {
+    private double throughput(String address, String script, int clients, int durationSeconds)
+            throws IOException, InterruptedException {
         return finishPgbench(
-                start("pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + seconds, address));
+                start("pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + durationSeconds, address));
     }
 
     /** Measures latency from each transaction's scheduled start, so that a stall counts for every transaction it delays. */
