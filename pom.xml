@@ -27,6 +27,7 @@
     <module>extensions/micrometer</module>
     <module>extensions/snapshots</module>
     <module>extensions/snapshots-dynamodb</module>
+    <module>extensions/replication</module>
     <module>testing/interop</module>
     <module>extensions/snapshots-s3</module>
     <module>extensions/server</module>
@@ -100,6 +101,7 @@
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <pty4j.version>0.13.4</pty4j.version>
     <s3proxy.version>4.1.0</s3proxy.version>
+    <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spotless.version>3.11.0</spotless.version>
     <sqlite.version>3.50.3.0</sqlite.version>

@@ -98,6 +98,11 @@
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>
+        <artifactId>tarn-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
         <artifactId>tarn-snapshots-dynamodb</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalStatistics;
@@ -24,6 +25,8 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.LimboEntry;
@@ -38,6 +41,7 @@ import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
+import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TemporarySchemas;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.snapshot.PublicationService;
@@ -113,9 +117,26 @@ public final class Database implements AutoCloseable {
     }
 
     static Database open(Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions) {
+        return open(directory, env, options, buildOptions, null);
+    }
+
+    /**
+     * Opens a database as a node of a cluster, initially as a follower.
+     *
+     * @throws TarnException CLUSTER_MISMATCH, INVALID_PROPERTY, or an error of {@link #open(Path, Env, DatabaseOptions)}
+     */
+    public static Database openReplicated(Path directory, DatabaseOptions options, ClusterOptions cluster) {
+        return open(directory, Env.system(), options, BuildOptions.DEFAULT, ReplicatedLog.create(directory, cluster));
+    }
+
+    static Database open(
+            Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable ReplicatedLog log) {
         RecoveredDatabase recovered = RecoveredDatabase.open(env, directory, options.storage());
         try {
-            return new Database(DatabaseRuntime.startWriter(recovered, env, options, buildOptions));
+            return new Database(
+                    log != null
+                            ? DatabaseRuntime.startReplica(recovered, env, options, buildOptions, log)
+                            : DatabaseRuntime.startWriter(recovered, env, options, buildOptions));
         } catch (RuntimeException | Error e) {
             recovered.close();
             throw e;
@@ -323,6 +344,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns a new, unique name for a session's temporary schema. Does not create the schema. */
     public String newTemporarySchemaName() {
+        runtime.pipeline.requireWritable();
         return SearchPath.TEMPORARY_ALIAS + "_" + runtime.context.nextObjectId();
     }
 
@@ -345,6 +367,38 @@ public final class Database implements AutoCloseable {
     /** Returns whether this node leads its cluster. Always true for a database that is not replicated. */
     public boolean isLeader() {
         return runtime.pipeline.isLeader();
+    }
+
+    public boolean isReplicated() {
+        return runtime.log != null;
+    }
+
+    /** Returns the cluster. Throws OBJECT_NOT_IN_STATE if the database is not replicated. */
+    public Cluster cluster() {
+        if (runtime.log == null) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "database is not replicated");
+        }
+        return runtime.log.cluster();
+    }
+
+    /** Adds an action that runs whenever this node stops leading. It must not block. */
+    public void onStepDown(Runnable action) {
+        runtime.pipeline.addRoleListener(() -> {
+            if (!isLeader()) {
+                action.run();
+            }
+        });
+    }
+
+    /**
+     * Waits until the confirmed version includes every commit that any node has acknowledged so far.
+     *
+     * @throws TarnException NO_QUORUM, NODE_STOPPED, INTERRUPTED or the cancellation error
+     */
+    public void awaitCurrent(Cancellation cancellation) {
+        if (runtime.log != null) {
+            runtime.log.awaitCurrent(runtime.quorumTimeoutNanos, cancellation);
+        }
     }
 
     CommitPipeline pipeline() {

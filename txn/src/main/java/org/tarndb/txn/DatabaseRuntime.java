@@ -3,6 +3,8 @@ package org.tarndb.txn;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -22,6 +24,7 @@ import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
@@ -37,10 +40,15 @@ import org.tarndb.txn.recovery.InlineMaintenance;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.recovery.Recovery;
+import org.tarndb.txn.replica.LeaderPublications;
+import org.tarndb.txn.replica.Replica;
+import org.tarndb.txn.replica.ReplicatedJournal;
+import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TemporarySchemas;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.status.TransactionId;
 
 /** The components of a running {@link Database}, with the order in which they start and stop. Thread-safe. */
 final class DatabaseRuntime {
@@ -56,7 +64,10 @@ final class DatabaseRuntime {
     final PublicationService publications;
 
     final @Nullable Journal journal;
-    final Peers peers = Peers.NONE;
+    final Peers peers;
+    final @Nullable ReplicatedLog log;
+    final long quorumTimeoutNanos;
+    private final @Nullable Replica replica;
     final StoreManager stores;
     final @Nullable StoreMaintenance maintenance;
     final @Nullable MaintenanceScheduler scheduler;
@@ -85,6 +96,9 @@ final class DatabaseRuntime {
         this.env = env;
         this.externalAccess = options.externalAccess();
         this.journal = journal;
+        this.log = journal instanceof ReplicatedJournal replicated ? replicated.log() : null;
+        this.peers = log == null ? Peers.NONE : log;
+        this.quorumTimeoutNanos = options.limboTimeout().toNanos();
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
         this.memory = new MemoryAccount(options.memoryLimitBytes());
@@ -98,24 +112,14 @@ final class DatabaseRuntime {
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
         stores.addRoots(history::stores);
         RunningBuilds running = new RunningBuilds(version);
-        this.publications = Snapshots.attach(new PublicationService.Source(
-                name,
-                files == null ? env.entropy().nextUuid() : files.databaseId(),
-                env,
-                externalAccess,
-                files == null ? null : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
-                files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
-                version.csn(),
-                this::confirmedVersion,
-                this::tipCsn,
-                memory,
-                stores));
-        this.pipeline = new CommitPipeline(
-                initial, journal, env.clock(), epoch, options.limboTimeout().toNanos(), confirmed -> {
-                    history.onConfirmed(confirmed);
-                    running.onConfirmed(confirmed);
-                    publications.onConfirmed(confirmed);
-                });
+        this.publications = log != null
+                ? new LeaderPublications(id -> attachPublications(id, tipCsn()))
+                : attachPublications(files == null ? env.entropy().nextUuid() : files.databaseId(), version.csn());
+        this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
+            history.onConfirmed(confirmed);
+            running.onConfirmed(confirmed);
+            publications.onConfirmed(confirmed);
+        });
 
         if (journal != null) {
             journal.start(pipeline);
@@ -152,9 +156,34 @@ final class DatabaseRuntime {
                 locks,
                 context::nextObjectId,
                 running);
-        TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+        this.replica = journal instanceof ReplicatedJournal replicated
+                ? new Replica(context, replicated, Objects.requireNonNull(checkpointer), Objects.requireNonNull(files))
+                : null;
+        if (publications instanceof LeaderPublications onLeader) {
+            pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
+        } else {
+            TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+        }
         builds.resumeAll();
         startPublications();
+    }
+
+    /** A cluster node keeps no state file, which would miss what other leaders publish. */
+    private PublicationService attachPublications(UUID databaseId, long recoveredCsn) {
+        return Snapshots.attach(new PublicationService.Source(
+                name,
+                databaseId,
+                env,
+                externalAccess,
+                files == null || log != null
+                        ? null
+                        : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
+                files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
+                recoveredCsn,
+                this::confirmedVersion,
+                this::tipCsn,
+                memory,
+                stores));
     }
 
     /** Holds the commit latch, because a resumed build may be reporting a newer version at the same time. */
@@ -186,6 +215,13 @@ final class DatabaseRuntime {
             RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions) {
         DatabaseFiles files = stored.files();
         Recovery.RecoveredState recovered = stored.recovered();
+        LogPosition position = recovered.state().position();
+        if (position != null) {
+            throw new TarnException(
+                            ErrorCode.CLUSTER_MISMATCH,
+                            "database \"" + files.directory() + "\" is a member of cluster " + position.clusterId())
+                    .withHint("Open it with the node and peers properties. BACKUP then creates a standalone copy.");
+        }
         stored.checkpoints().removeLeftovers();
         long epoch = files.incrementOpenCount(
                 env.files(), recovered.state().outcomes().lastEpoch());
@@ -205,6 +241,29 @@ final class DatabaseRuntime {
                 epoch);
     }
 
+    /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */
+    static DatabaseRuntime startReplica(
+            RecoveredDatabase stored, Env env, DatabaseOptions options, BuildOptions buildOptions, ReplicatedLog log) {
+        stored.checkpoints().removeLeftovers();
+        DatabaseRuntime runtime = new DatabaseRuntime(
+                stored.files().directory().toString(),
+                env,
+                options,
+                buildOptions,
+                new ReplicatedJournal(log, stored.checkpoints()),
+                stored,
+                DatabaseVersion.empty(),
+                TransactionId.FOLLOWER_EPOCH);
+        try {
+            log.start(Objects.requireNonNull(runtime.replica));
+        } catch (RuntimeException | Error e) {
+            runtime.close();
+            throw e;
+        }
+        runtime.metrics.defer(() -> log.cluster().registerMetrics(runtime.metrics));
+        return runtime;
+    }
+
     /** Stops background work and new commits first, then the checkpointer and the journal that they depend on. */
     void close() {
         synchronized (this) {
@@ -213,13 +272,16 @@ final class DatabaseRuntime {
             }
             closed = true;
         }
-        boolean journalHealthy = pipeline.writeError() == null;
+        boolean journalHealthy = (replica == null ? pipeline.writeError() : replica.failure()) == null;
         try {
             builds.close();
             publications.close();
             context.sequences.releaseBlocks();
             TarnException reason = new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + name + "\" is closed");
             pipeline.close(reason);
+            if (replica != null) {
+                replica.close();
+            }
             awaitPrepared();
             closeCheckpointer(journalHealthy);
         } finally {

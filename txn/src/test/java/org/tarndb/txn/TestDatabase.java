@@ -42,6 +42,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.replica.ReplicatedLog;
 
 /**
  * A test database that runs on a deterministic scheduler, with either a test-controlled journal or simulated files. By
@@ -150,6 +151,12 @@ public final class TestDatabase implements AutoCloseable {
             Predicate<String> heldThreads,
             TableSpec table) {
         return withTable(new TestDatabase(seed, files, true, options, buildOptions, heldThreads), table);
+    }
+
+    /** Opens a cluster node without creating table T. */
+    TestDatabase(SimulatedFileSystem files, BuildOptions buildOptions, ReplicatedLog log) {
+        scheduler = new DeterministicScheduler(1);
+        database = Database.open(DIRECTORY, env(files), DatabaseOptions.defaults(), buildOptions, log);
     }
 
     private static TestDatabase withTable(TestDatabase opened, TableSpec table) {

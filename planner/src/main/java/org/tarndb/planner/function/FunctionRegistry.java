@@ -25,6 +25,7 @@ public final class FunctionRegistry {
     static final List<FunctionLibrary> LIBRARIES = List.of(
             new CoreOperators(),
             new SystemFunctions(),
+            new ClusterFunctions(),
             new ConnectionFunctions(),
             new CatalogFunctions(),
             new TextFunctions(),

@@ -12,6 +12,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.cluster.Cluster;
 
 /**
  * The services that a session offers to SQL functions. They must be called on the session's thread. The default
@@ -90,6 +91,11 @@ public interface SessionServices {
 
     /** Reports a warning to the client. */
     default void warn(String message) {}
+
+    /** Returns the cluster. Throws OBJECT_NOT_IN_STATE if the database is not replicated. */
+    default Cluster cluster() {
+        throw noSession();
+    }
 
     default Env env() {
         throw noSession();

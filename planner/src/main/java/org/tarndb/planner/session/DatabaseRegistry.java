@@ -26,6 +26,7 @@ import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.cluster.ClusterOptions;
 
 /** The {@link SessionFactory} implementation, which tracks the databases open in this class loader. Thread-safe. */
 public final class DatabaseRegistry implements SessionFactory {
@@ -81,8 +82,9 @@ public final class DatabaseRegistry implements SessionFactory {
         Path directory = path == null ? null : createDirectory(path);
         ExternalAccess access = parsed.access().protecting(directory);
         String key = directory == null ? settings.address() : directory.toString();
-        Opener opener = (address, options) ->
-                directory == null ? openInMemory(settings, options) : Database.open(directory, Env.system(), options);
+        Opener opener = (address, options) -> directory == null
+                ? openInMemory(settings, options)
+                : openDirectory(directory, options, parsed.cluster());
         // Retry if the database closes between the lookup and the connect.
         while (true) {
             SharedDatabase database = isPrivate(settings)
@@ -93,6 +95,12 @@ public final class DatabaseRegistry implements SessionFactory {
                 return session;
             }
         }
+    }
+
+    private static Database openDirectory(Path directory, DatabaseOptions options, @Nullable ClusterOptions cluster) {
+        return cluster == null
+                ? Database.open(directory, Env.system(), options)
+                : Database.openReplicated(directory, options, cluster);
     }
 
     private static Database openInMemory(ConnectionSettings settings, DatabaseOptions options) {

@@ -46,9 +46,11 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.view.ReadView;
@@ -93,6 +95,7 @@ public final class DefaultSession implements Session {
 
     private @Nullable StatementContext running;
     private boolean closed;
+    private volatile boolean clusterConsole;
 
     DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
         this.access = access;
@@ -136,6 +139,19 @@ public final class DefaultSession implements Session {
 
     /** Plans a statement. An error does not affect the transaction. */
     PlannedStatement plan(ParsedStatement parsed, Cancellation cancellation) {
+        try {
+            return planOnLocalState(parsed, cancellation);
+        } catch (TarnException e) {
+            if (!engine.database().isReplicated() || !parsed.readsReplicatedData()) {
+                throw e;
+            }
+            // The statement may use an object whose creation has not reached this node yet.
+            transaction.awaitCurrent(cancellation);
+            return planOnLocalState(parsed, cancellation);
+        }
+    }
+
+    private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
             return plan(parsed, transaction.view(), context);
@@ -268,6 +284,7 @@ public final class DefaultSession implements Session {
         PlannedStatement planned = prepared.planned();
         return planned.plan() instanceof QueryPlan plan
                 && plan.isPointLookup()
+                && !engine.database().isReplicated()
                 && planned.isValidFor(transaction.view());
     }
 
@@ -346,6 +363,9 @@ public final class DefaultSession implements Session {
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().executable();
+        if (needsCurrentState(prepared, plan)) {
+            transaction.awaitCurrent(context.cancellation());
+        }
         if (plan instanceof QueryPlan) {
             return query(prepared, context);
         }
@@ -353,6 +373,15 @@ public final class DefaultSession implements Session {
             return lock(prepared, context);
         }
         return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
+    }
+
+    /** Includes the writes of a leader, because "no rows updated" is a read too. A follower rejects writes at once. */
+    private boolean needsCurrentState(DefaultPreparedSql prepared, StatementPlan plan) {
+        Database database = engine.database();
+        return database.isReplicated()
+                && (plan instanceof QueryPlan
+                        ? prepared.parsed().readsReplicatedData()
+                        : !(plan instanceof CommandPlan) && database.isLeader());
     }
 
     private Result query(DefaultPreparedSql prepared, StatementContext context) {
@@ -756,6 +785,16 @@ public final class DefaultSession implements Session {
 
     SessionObjects objects() {
         return objects;
+    }
+
+    /** Returns the cluster to administer. The session then survives a step-down, which it may be about to cause. */
+    Cluster administerCluster() {
+        clusterConsole = true;
+        return engine.database().cluster();
+    }
+
+    boolean isClusterConsole() {
+        return clusterConsole;
     }
 
     SqlEngine engine() {

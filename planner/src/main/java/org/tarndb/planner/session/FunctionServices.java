@@ -16,6 +16,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.cluster.Cluster;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements SessionServices {
@@ -112,6 +113,11 @@ final class FunctionServices implements SessionServices {
     @Override
     public void warn(String message) {
         session.warn(message);
+    }
+
+    @Override
+    public Cluster cluster() {
+        return session.administerCluster();
     }
 
     @Override

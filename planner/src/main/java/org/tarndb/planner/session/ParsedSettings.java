@@ -19,6 +19,7 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /**
@@ -30,6 +31,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 record ParsedSettings(
         @Nullable Path directory,
         DatabaseOptions options,
+        @Nullable ClusterOptions cluster,
         IsolationLevel isolation,
         @Nullable String schema,
         boolean readOnly,
@@ -61,6 +63,7 @@ record ParsedSettings(
         return new ParsedSettings(
                 settings.isInMemory() ? null : parseDirectory(settings.address()),
                 options,
+                parseCluster(settings),
                 parseIsolation(settings, ConnectionProperty.ISOLATION),
                 settings.isSet(ConnectionProperty.SCHEMA)
                         ? settings.value(ConnectionProperty.SCHEMA).toLowerCase(Locale.ROOT)
@@ -91,6 +94,33 @@ record ParsedSettings(
 
     private static boolean isAuto(ConnectionSettings settings, ConnectionProperty property) {
         return normalize(settings.value(property)).equals("auto");
+    }
+
+    private static @Nullable ClusterOptions parseCluster(ConnectionSettings settings) {
+        boolean replicated = settings.isSet(ConnectionProperty.NODE);
+        if (replicated != settings.isSet(ConnectionProperty.PEERS)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PROPERTY, "connection properties \"node\" and \"peers\" must be set together");
+        }
+        if (!replicated) {
+            return null;
+        }
+        if (settings.isInMemory()) {
+            throw new TarnException(ErrorCode.INVALID_PROPERTY, "an in-memory database cannot be replicated");
+        }
+        return new ClusterOptions(
+                settings.value(ConnectionProperty.NODE),
+                settings.value(ConnectionProperty.PEERS),
+                settings.value(ConnectionProperty.PEER_BIND),
+                settings.value(
+                        settings.isSet(ConnectionProperty.CLIENT_ADDRESS)
+                                ? ConnectionProperty.CLIENT_ADDRESS
+                                : ConnectionProperty.LISTEN),
+                parseDuration(settings, ConnectionProperty.ELECTION_TIMEOUT),
+                settings.value(ConnectionProperty.PEER_TLS_CERTIFICATE),
+                settings.value(ConnectionProperty.PEER_TLS_KEY),
+                settings.value(ConnectionProperty.PEER_TLS_CA),
+                settings.value(ConnectionProperty.RECOVER_CLUSTER));
     }
 
     private static Path parseDirectory(String address) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.SearchPath;
@@ -21,6 +22,7 @@ final class ParsedStatement {
     private final Statement statement;
     private final List<@Nullable SqlType> parameterTypes;
     private volatile @Nullable PlannedStatement cachedPlan;
+    private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
     ParsedStatement(String sql, SearchPath path, Statement statement) {
@@ -47,6 +49,16 @@ final class ParsedStatement {
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     ParsedStatement withSql(String text) {
         return new ParsedStatement(text, path, statement, parameterTypes);
+    }
+
+    /** Returns false for a query whose result does not depend on the other nodes of a cluster. */
+    boolean readsReplicatedData() {
+        Boolean result = readsReplicatedData;
+        if (result == null) {
+            result = !(statement instanceof Query) || ReadConsistency.readsReplicatedData(statement);
+            readsReplicatedData = result;
+        }
+        return result;
     }
 
     String sql() {

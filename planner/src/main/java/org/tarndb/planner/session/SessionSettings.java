@@ -115,6 +115,11 @@ final class SessionSettings {
                 () -> printDuration(transaction.lockTimeoutNanos()),
                 text -> transaction.setLockTimeoutNanos(parseDuration("lock_timeout", text)));
         define(
+                "read_consistency",
+                "linearizable",
+                () -> print(transaction.consistency()),
+                text -> transaction.setConsistency(parse("read_consistency", text, ReadConsistency.values())));
+        define(
                 "transaction_durability",
                 "default",
                 () -> print(transaction.durability()),
@@ -128,7 +133,11 @@ final class SessionSettings {
             define(
                     prefix + "transaction_read_only",
                     "default",
-                    () -> onOff(prefix.isEmpty() ? session.readOnly() : transaction.sessionReadOnly()),
+                    () -> onOff(
+                            prefix.isEmpty()
+                                    ? session.readOnly()
+                                            || !session.engine().database().isLeader()
+                                    : transaction.sessionReadOnly()),
                     text -> session.setAccessMode(
                             text.equals("default") ? null : parseBoolean("transaction_read_only", text)));
         }

@@ -41,6 +41,7 @@ final class SessionTransaction {
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
+    private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
     private boolean autoCommit = true;
     private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
     private boolean sessionReadOnly;
@@ -72,6 +73,22 @@ final class SessionTransaction {
         this.database = database;
         this.rowEvaluator = rowEvaluator;
         this.locks = database.newSessionLocks();
+    }
+
+    ReadConsistency consistency() {
+        return consistency;
+    }
+
+    void setConsistency(ReadConsistency consistency) {
+        this.consistency = consistency;
+    }
+
+    /** Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale data. */
+    void awaitCurrent(Cancellation cancellation) {
+        if (consistency == ReadConsistency.LINEARIZABLE
+                && (open == null || open.isolation() == IsolationLevel.READ_COMMITTED)) {
+            database.awaitCurrent(cancellation);
+        }
     }
 
     boolean autoCommit() {
@@ -286,6 +303,9 @@ final class SessionTransaction {
     Transaction current() {
         Transaction transaction = open;
         if (transaction == null) {
+            if (isolation() != IsolationLevel.READ_COMMITTED) {
+                awaitCurrent(Cancellation.never()); // Even a statement that reads no table can take the snapshot.
+            }
             transaction = beginNew();
             transaction.register();
             open = transaction;

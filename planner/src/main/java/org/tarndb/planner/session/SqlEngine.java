@@ -69,6 +69,9 @@ public final class SqlEngine implements AutoCloseable {
         this.planner = new StatementPlanner(database, path);
         this.timer = new StatementTimer(database.env(), database.name());
         database.metrics().defer(this::registerMetrics);
+        if (database.isReplicated()) {
+            database.onStepDown(this::onStepDown);
+        }
     }
 
     private void registerMetrics() {
@@ -132,9 +135,16 @@ public final class SqlEngine implements AutoCloseable {
         return connections.values();
     }
 
-    /** Closes all network connections with an error. Non-blocking. */
-    void terminateRemoteSessions(TarnException reason) {
-        connections().forEach(connection -> connection.terminate(reason));
+    /** Closes the network connections, so that their pools look for the new leader. Non-blocking. */
+    private void onStepDown() {
+        TarnException reason = new TarnException(
+                ErrorCode.ADMIN_SHUTDOWN, "terminating connection because this node is no longer the leader");
+        for (DefaultSession session : sessions) {
+            ClientConnection connection = connections.get(session.processId());
+            if (connection != null && !session.isClusterConsole()) {
+                connection.terminate(reason);
+            }
+        }
     }
 
     public Database database() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
@@ -26,6 +27,8 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.TransactionInfo;
+import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LimboEntry;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.BuildStatus;
@@ -64,7 +67,8 @@ final class MonitoringViews {
                 transactions(),
                 locks(),
                 metrics(),
-                limbo());
+                limbo(),
+                cluster());
     }
 
     private VirtualTable transactions() {
@@ -168,6 +172,46 @@ final class MonitoringViews {
             }
             return rows;
         });
+    }
+
+    private VirtualTable cluster() {
+        List<Column> columns = List.of(
+                text("node"),
+                text("address"),
+                text("client_address"),
+                text("is_local"),
+                text("role"),
+                bigint("term"),
+                bigint("applied_index"),
+                bigint("csn"),
+                bigint("lag_entries"),
+                text("error"),
+                text("cluster_id"));
+        return new VirtualTable(
+                "tarn_cluster",
+                columns,
+                context -> database != null && database.isReplicated() ? clusterRows(database.cluster()) : List.of());
+    }
+
+    private static List<@Nullable Object[]> clusterRows(Cluster cluster) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        List<NodeStatus> nodes = cluster.nodes();
+        UUID id = cluster.id();
+        for (NodeStatus node : nodes) {
+            rows.add(row(
+                    node.name(),
+                    node.address(),
+                    node.clientAddress().isEmpty() ? null : node.clientAddress(),
+                    yesNo(rows.isEmpty()),
+                    displayName(node.role()),
+                    node.term() < 0 ? null : node.term(),
+                    node.appliedIndex() < 0 ? null : node.appliedIndex(),
+                    node.csn() < 0 ? null : node.csn(),
+                    node.appliedIndex() < 0 ? null : node.lagEntries(nodes),
+                    node.error().isEmpty() ? null : node.error(),
+                    id == null ? null : id.toString()));
+        }
+        return rows;
     }
 
     private VirtualTable limbo() {

@@ -145,6 +145,9 @@ public enum ErrorCode {
     IDLE_SESSION_TIMEOUT(1434, "57P05", true),
     IDLE_IN_TRANSACTION_TIMEOUT(1435, "25P03", true),
     DATABASE_READ_ONLY(1408, "25006", false),
+    NO_QUORUM(1480, "57P03", true),
+    NODE_STOPPED(1481, "57P03", false),
+    CLUSTER_MISMATCH(1482, "08001", false),
 
     // Resources
     OUT_OF_MEMORY(1501, "53200", true),

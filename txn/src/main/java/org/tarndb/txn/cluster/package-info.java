@@ -1,4 +1,4 @@
-/** The interfaces between the engine and a replication extension; see docs/internals/replication.md. */
+/** The configuration, status and administration of a cluster; see docs/internals/replication.md. */
 @NullMarked
 package org.tarndb.txn.cluster;
 

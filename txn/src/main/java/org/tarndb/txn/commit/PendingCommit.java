@@ -189,7 +189,8 @@ public final class PendingCommit {
                 : new TarnException(ErrorCode.OUTCOME_UNKNOWN, "no quorum responded within limbo_timeout");
     }
 
-    boolean awaitWithinTimeout(Waits waits) {
+    /** Waits uninterruptibly for either outcome. Returns false if a replicated journal makes no progress in time. */
+    public boolean awaitWithinTimeout(Waits waits) {
         long deadlineNanos = deadlines.applyAsLong(preparedNanos);
         while (!waits.awaitUninterruptibly(decided, deadlineNanos)) {
             long extended = deadlines.applyAsLong(preparedNanos);

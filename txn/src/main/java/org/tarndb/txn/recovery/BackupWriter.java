@@ -29,6 +29,7 @@ public final class BackupWriter {
      */
     public static BackupResult write(Env env, ConfirmedState state, Path target, Cancellation cancellation) {
         DatabaseVersion version = state.version();
+        ConfirmedState standalone = new ConfirmedState(version, state.lastCsn(), state.outcomes());
         long[] sizeBytes = new long[1];
         Path directory = DatabaseFiles.createBackup(env, target, version.csn(), files -> {
             StoreManager stores =
@@ -40,7 +41,7 @@ public final class BackupWriter {
                             ? SortedStore.empty()
                             : stores.diskSpace(named.index()).copy(named.store(), cancellation::throwIfCancelled));
             sizeBytes[0] = checkpoints
-                    .write(copy, CheckpointProperties.of(state).encode())
+                    .write(copy, CheckpointProperties.of(standalone).encode())
                     .sizeBytes();
         });
         return new BackupResult(directory, version.csn(), sizeBytes[0]);

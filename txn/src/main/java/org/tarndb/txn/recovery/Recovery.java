@@ -3,6 +3,7 @@ package org.tarndb.txn.recovery;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
@@ -16,6 +17,7 @@ import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -35,6 +37,11 @@ public final class Recovery {
     private static final int MEASUREMENTS_PER_MEMTABLE = 256;
 
     private Recovery() {}
+
+    /** Returns a checkpoint's position in the replicated log, or null if it has none. */
+    public static @Nullable LogPosition logPosition(Checkpoint checkpoint) {
+        return properties(checkpoint).logPosition();
+    }
 
     /**
      * Loads the newest checkpoint and replays the later journal records.

@@ -1,0 +1,105 @@
+package org.tarndb.replication;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.recovery.StateTransfer;
+import org.tarndb.txn.replica.Replica;
+
+/** The requests that nodes exchange outside the log. They travel as Ratis queries, and so share its TLS. Thread-safe. */
+final class PeerService implements AutoCloseable {
+    static final int VERSION = 1;
+
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TRANSFER_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    enum Request {
+        REPORT,
+        READ_INDEX,
+        BEGIN_TRANSFER,
+        NEXT_CHUNK
+    }
+
+    private record Transfer(StateTransfer chunks, long usedNanos) {}
+
+    private final RaftNode node;
+    private final Replica replica;
+
+    /** The transfers by receiver. They outlive their last chunk, so that the log is kept until the receiver has started. */
+    private final Map<String, Transfer> transfers = new ConcurrentHashMap<>();
+
+    PeerService(RaftNode node, Replica replica) {
+        this.node = node;
+        this.replica = replica;
+    }
+
+    byte[] serve(byte[] request) {
+        ByteWriter reply = new ByteWriter().putByte(VERSION).putBoolean(true);
+        try {
+            ByteReader reader = new ByteReader(request, "peer request");
+            reader.requireVersion(VERSION);
+            switch (Request.valueOf(reader.getString())) {
+                case REPORT -> node.report().write(reply);
+                case READ_INDEX -> reply.putLong(Calls.await(node.leaderReadIndex(), WAIT_NANOS, Cancellation.never()));
+                case BEGIN_TRANSFER -> reply.putString(Member.format(beginTransfer(reader.getString())));
+                case NEXT_CHUNK -> reply.putBytes(nextChunk(reader.getString()));
+            }
+            return reply.toBytes();
+        } catch (IOException | RuntimeException e) {
+            return new ByteWriter()
+                    .putByte(VERSION)
+                    .putBoolean(false)
+                    .putString(Calls.describe(e))
+                    .toBytes();
+        }
+    }
+
+    private List<Member> beginTransfer(String receiver) throws IOException {
+        List<Member> members = node.awaitWholeLog(WAIT_NANOS);
+        Transfer previous = transfers.put(receiver, new Transfer(replica.export(), System.nanoTime()));
+        if (previous != null) {
+            previous.chunks.close();
+        }
+        return members;
+    }
+
+    private byte[] nextChunk(String receiver) throws IOException {
+        Transfer transfer =
+                transfers.computeIfPresent(receiver, (name, old) -> new Transfer(old.chunks, System.nanoTime()));
+        if (transfer == null) {
+            throw new IOException("transfer has expired");
+        }
+        synchronized (transfer.chunks) {
+            return transfer.chunks.next();
+        }
+    }
+
+    boolean hasTransfers() {
+        return !transfers.isEmpty();
+    }
+
+    boolean isTransferringTo(String receiver) {
+        return transfers.containsKey(receiver);
+    }
+
+    /** Ends the transfers whose receivers are running again or have gone silent. */
+    void endTransfers(PeerMonitor peers) {
+        transfers.forEach((receiver, transfer) -> {
+            boolean over = peers.hasAnsweredSince(receiver, transfer.usedNanos)
+                    || System.nanoTime() - transfer.usedNanos > TRANSFER_IDLE_NANOS;
+            if (over && transfers.remove(receiver, transfer)) {
+                transfer.chunks.close();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        transfers.values().forEach(transfer -> transfer.chunks.close());
+    }
+}

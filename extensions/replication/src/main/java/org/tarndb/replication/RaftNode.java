@@ -1,0 +1,358 @@
+package org.tarndb.replication;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.cluster.NodeStatus;
+import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.replica.Proposal;
+import org.tarndb.txn.replica.Replica;
+
+/** One run of a Raft server: its leadership, appends and read lease. Thread-safe. */
+final class RaftNode implements AutoCloseable {
+    /**
+     * How long a new leader waits before it serves. A leader whose term a majority has confirmed within this time therefore
+     * knows all commits (C. Gray and D. Cheriton, "Leases", SOSP 1989). It must be equal on all nodes.
+     */
+    private static final long LEASE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+    /** The part of the lease that readers use, which allows for clocks that run at different rates. */
+    private static final long USABLE_LEASE_NANOS = LEASE_NANOS * 9 / 10;
+
+    private static final int MAX_STALLED_TICKS = 100;
+
+    private final NodeContext context;
+    private final Replica replica;
+    private final Member self;
+    private final List<Member> initialMembers;
+    private final RaftGroupId group;
+    private final ClientId clientId = ClientId.randomId();
+    private final Conditions conditions = new Conditions();
+    private final PeerMonitor peers;
+    private final PeerService service;
+    private final ReplicaStateMachine machine;
+    private final RaftServer server;
+    private final RaftServer.Division division;
+
+    /** The index of the checkpoint before the latest. Later entries are kept for followers that lag. */
+    private long purgeIndex = -1;
+
+    private long observedIndex;
+    private int stalledTicks;
+
+    RaftNode(NodeContext context, LogPosition checkpointed, Path storage, List<Member> members) {
+        this.context = context;
+        this.replica = context.replica();
+        this.self = context.config().self;
+        this.group = RaftGroupId.valueOf(checkpointed.clusterId());
+        this.peers = new PeerMonitor(context.client(), group.getUuid(), context.executor(), conditions::check);
+        this.service = new PeerService(this, replica);
+        this.machine = new ReplicaStateMachine(replica, checkpointed, service, context.executor(), conditions::check);
+        this.initialMembers = members;
+        // A node that is not a member yet must start without a configuration.
+        List<RaftPeer> voters =
+                isAmong(members) ? members.stream().map(Member::toPeer).toList() : List.of();
+        this.server = context.config().startServer(storage, RaftGroup.valueOf(group, voters), machine);
+        try {
+            this.division = server.getDivision(group);
+        } catch (IOException e) {
+            IOUtils.cleanup(null, server);
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Does the periodic work. Called by one thread. */
+    void tick(LogPosition checkpointed) {
+        promoteIfDue();
+        peers.poll(others());
+        service.endTransfers(peers);
+        replica.setLeader(describeLeader());
+        truncate(checkpointed);
+    }
+
+    private void promoteIfDue() {
+        ReplicaStateMachine.Victory victory = machine.victory();
+        DivisionInfo info = division.getInfo();
+        if (victory != null
+                && replica.leaderTerm() < 0
+                && System.nanoTime() - victory.nanos() >= LEASE_NANOS
+                && info.isLeader()
+                && info.getCurrentTerm() == victory.term()) {
+            replica.promote(victory.term());
+        }
+    }
+
+    private @Nullable String describeLeader() {
+        Member leader = leader();
+        if (leader == null || leader.equals(self)) {
+            return null;
+        }
+        String address = peers.status(leader).clientAddress();
+        return "node \"" + leader.name() + "\" at " + (address.isEmpty() ? leader.address() : address);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed purge is reported as a log failure.
+    private void truncate(LogPosition checkpointed) {
+        long previous = machine.getLatestSnapshot().getIndex();
+        if (previous < checkpointed.index()
+                && checkpointed.index() <= machine.getLastAppliedTermIndex().getIndex()) {
+            machine.setCheckpoint(checkpointed);
+            purgeIndex = previous;
+        }
+        if (purgeIndex >= 0 && !service.hasTransfers()) {
+            division.getRaftLog().purge(purgeIndex);
+            purgeIndex = -1;
+        }
+    }
+
+    /** Returns why the server must be restarted, or null if it is healthy. */
+    @Nullable
+    String failure() {
+        Throwable cause = machine.logFailure();
+        return cause != null
+                ? "could not write the log: " + Calls.describe(cause)
+                : division.getInfo().isAlive() ? null : "the node was removed from the cluster, or its log failed";
+    }
+
+    /**
+     * Returns whether this node must copy the database. Ratis does not always say so: it stalls if the leader has
+     * purged exactly the entries that this node's checkpoint covers. Called once per tick.
+     */
+    boolean isBehind() {
+        Member leader = leader();
+        long last = lastIndex();
+        if (leader == null
+                || !isAmong(members())
+                || last != observedIndex
+                || peers.status(leader).appliedIndex() <= last) {
+            observedIndex = last;
+            stalledTicks = 0;
+        }
+        return machine.isBehind() || ++stalledTicks > MAX_STALLED_TICKS;
+    }
+
+    boolean isTransferringTo(Member node) {
+        return service.isTransferringTo(node.name());
+    }
+
+    @Nullable
+    Member leader() {
+        RaftPeerId id = division.getInfo().getLeaderId();
+        return members().stream()
+                .filter(member -> member.id().equals(id))
+                .findFirst()
+                .orElse(null);
+    }
+
+    List<Member> members() {
+        Collection<RaftPeer> known = division.getRaftConf().getAllPeers();
+        return known.isEmpty() ? initialMembers : Member.of(known);
+    }
+
+    private boolean isAmong(List<Member> members) {
+        return members.stream().anyMatch(member -> member.name().equals(self.name()));
+    }
+
+    private List<Member> others() {
+        return members().stream()
+                .filter(member -> !member.name().equals(self.name()))
+                .toList();
+    }
+
+    List<NodeStatus> statuses() {
+        return Stream.concat(Stream.of(status()), others().stream().map(peers::status))
+                .toList();
+    }
+
+    Map<String, byte[]> progress() {
+        return peers.progress();
+    }
+
+    private NodeStatus status() {
+        return context.status(role(), division.getInfo().getCurrentTerm(), "");
+    }
+
+    private NodeStatus.Role role() {
+        if (replica.leaderTerm() >= 0) {
+            return NodeStatus.Role.LEADER;
+        }
+        if (!isAmong(members())) {
+            return NodeStatus.Role.JOINING;
+        }
+        return division.getInfo().isFollower() ? NodeStatus.Role.FOLLOWER : NodeStatus.Role.CANDIDATE;
+    }
+
+    Report report() {
+        return new Report(status(), members(), isInitial(), context.progress().get());
+    }
+
+    private boolean isInitial() {
+        return lastIndex() == Bootstrap.INITIAL_INDEX;
+    }
+
+    private long lastIndex() {
+        return division.getRaftLog().getNextIndex() - 1;
+    }
+
+    /** Appends an entry and waits until it is applied. After an exception, the entry may or may not be in the log. */
+    void append(Proposal proposal) throws IOException {
+        await(
+                server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+                        .setClientId(clientId)
+                        .setServerId(self.id())
+                        .setGroupId(group)
+                        .setCallId(CallId.getAndIncrement())
+                        .setType(RaftClientRequest.writeRequestType())
+                        .setMessage(new ReplicaStateMachine.ProposalMessage(proposal))
+                        .build()),
+                context.closing());
+    }
+
+    /** Returns a future that completes when the replica has every entry committed so far (Raft dissertation, 6.4). */
+    CompletableFuture<Boolean> whenCurrent() {
+        CompletableFuture<Long> index = replica.leaderTerm() >= 0
+                ? leaderReadIndex()
+                : CompletableFuture.supplyAsync(this::fetchReadIndex, context.executor());
+        return index.thenCompose(target -> conditions.when(() -> replica.appliedIndex() >= target));
+    }
+
+    private long fetchReadIndex() {
+        try {
+            Member leader = leader();
+            if (leader == null) {
+                throw new IOException("no leader is known");
+            }
+            return context.client()
+                    .call(leader, group.getUuid(), PeerService.Request.READ_INDEX)
+                    .getLong();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the commit index, once it is certain that no other leader had served before this call. */
+    CompletableFuture<Long> leaderReadIndex() {
+        long term = replica.leaderTerm();
+        if (term < 0) {
+            return CompletableFuture.failedFuture(new IOException(self + " is not the leader"));
+        }
+        long since = System.nanoTime() - USABLE_LEASE_NANOS;
+        long index = division.getRaftLog().getLastCommittedIndex();
+        return conditions.when(() -> isConfirmed(term, since)).thenApply(confirmed -> index);
+    }
+
+    private boolean isConfirmed(long term, long sinceNanos) {
+        RaftConfiguration configuration = division.getRaftConf();
+        return isConfirmed(configuration.getCurrentPeers(), term, sinceNanos)
+                && isConfirmed(configuration.getPreviousPeers(), term, sinceNanos)
+                && replica.leaderTerm() == term;
+    }
+
+    private boolean isConfirmed(Collection<RaftPeer> voters, long term, long sinceNanos) {
+        int count = 0;
+        for (RaftPeer voter : voters) {
+            String name = voter.getId().toString();
+            if (name.equals(self.name()) || peers.termSince(name, sinceNanos) == term) {
+                count++;
+            }
+        }
+        return voters.isEmpty() || count > voters.size() / 2;
+    }
+
+    /**
+     * Waits until the replica's state covers the whole log, and returns the members. A node that replaces its log with
+     * that state cannot forget an entry that it once acknowledged.
+     */
+    List<Member> awaitWholeLog(long timeoutNanos) throws IOException {
+        RaftConfiguration configuration = division.getRaftConf();
+        if (!configuration.getPreviousPeers().isEmpty()) {
+            throw new IOException("the membership is changing");
+        }
+        if (!isInitial()) {
+            long last = lastIndex();
+            Calls.await(
+                    leaderReadIndex()
+                            .thenCompose(index -> conditions.when(() ->
+                                    Objects.requireNonNull(replica.position()).index() >= last)),
+                    timeoutNanos,
+                    context.closing());
+        }
+        return Member.of(configuration.getCurrentPeers());
+    }
+
+    void changeMembers(List<Member> from, List<Member> to, Cancellation cancellation) throws IOException {
+        SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(from.stream().map(Member::toPeer).toList())
+                .setServersInNewConf(to.stream().map(Member::toPeer).toList())
+                .build();
+        await(
+                server.setConfigurationAsync(
+                        new SetConfigurationRequest(clientId, self.id(), group, CallId.getAndIncrement(), arguments)),
+                cancellation);
+    }
+
+    void transferLeadership(String successor, Cancellation cancellation) throws IOException {
+        long timeoutMillis = 3 * context.config().options.electionTimeout().toMillis();
+        await(
+                server.transferLeadershipAsync(new TransferLeadershipRequest(
+                        clientId,
+                        self.id(),
+                        group,
+                        CallId.getAndIncrement(),
+                        RaftPeerId.valueOf(successor),
+                        timeoutMillis)),
+                cancellation);
+    }
+
+    /** Passes any leadership to the most advanced follower, which saves the cluster an election timeout. */
+    void handOver() throws IOException {
+        Optional<NodeStatus> successor = others().stream()
+                .map(peers::status)
+                .filter(node -> node.role() == NodeStatus.Role.FOLLOWER)
+                .max(Comparator.comparingLong(NodeStatus::appliedIndex));
+        if (division.getInfo().isLeader() && successor.isPresent()) {
+            String name = successor.get().name();
+            // The last report may predate the successor's own shutdown.
+            context.client().report(Member.find(members(), name), group.getUuid());
+            transferLeadership(name, Cancellation.never());
+        }
+    }
+
+    private static void await(CompletableFuture<RaftClientReply> reply, Cancellation cancellation) throws IOException {
+        Calls.requireSuccess(Calls.await(reply, Long.MAX_VALUE, cancellation));
+    }
+
+    @Override
+    public void close() {
+        machine.stepDown();
+        replica.setLeader(null);
+        IOUtils.cleanup(null, server);
+        service.close();
+    }
+}

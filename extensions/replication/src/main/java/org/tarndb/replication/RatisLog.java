@@ -1,0 +1,295 @@
+package org.tarndb.replication;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.cluster.NodeStatus;
+import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.replica.Proposal;
+import org.tarndb.txn.replica.Replica;
+import org.tarndb.txn.replica.ReplicatedLog;
+
+/**
+ * The replicated log of one database. A supervisor thread joins the cluster and keeps a {@link RaftNode} running. A
+ * sender thread appends one entry at a time, so the commits that arrive meanwhile form the next batch.
+ */
+final class RatisLog implements ReplicatedLog {
+    private static final System.Logger LOGGER = System.getLogger(RatisLog.class.getName());
+    static final long TICK_MILLIS = 150;
+    private static final long RETRY_MILLIS = 20;
+
+    private final NodeConfig config;
+    private final PeerClient client;
+    private final ExecutorService executor;
+    private final Cancellation closing = new Cancellation();
+    private final Semaphore queued = new Semaphore(0);
+    private final List<CompletableFuture<Void>> loops = new CopyOnWriteArrayList<>();
+
+    private volatile Supplier<byte[]> progress = () -> new byte[0];
+    private volatile @Nullable NodeContext context;
+    private volatile @Nullable LogPosition checkpointed;
+    private volatile @Nullable RaftNode node;
+
+    /** The server that answers peers until this node has a cluster. */
+    private volatile @Nullable RaftServer placeholder;
+
+    /** Why no Raft server is running. */
+    private volatile String problem = "";
+
+    RatisLog(NodeConfig config) {
+        this.config = config;
+        this.client = new PeerClient(config);
+        this.executor = Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task, "tarn-replication-" + config.self.name());
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+
+    private NodeContext context() {
+        return Objects.requireNonNull(context);
+    }
+
+    private Replica replica() {
+        return context().replica();
+    }
+
+    @Override
+    public void start(Replica replica) {
+        context = new NodeContext(config, replica, client, executor, () -> progress.get(), closing);
+        checkpointed = replica.position();
+        Bootstrap bootstrap = new Bootstrap(context());
+        bootstrap.validate();
+        bootstrap.recoverIfRequested();
+        if (replica.position() == null) {
+            placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
+        } else {
+            startNode();
+        }
+        loop(() -> supervise(bootstrap));
+        loop(this::send);
+    }
+
+    private void loop(Runnable step) {
+        loops.add(CompletableFuture.runAsync(
+                () -> {
+                    while (!closing.isCancelled()) {
+                        try {
+                            step.run();
+                        } catch (RuntimeException | Error e) {
+                            if (!closing.isCancelled()) {
+                                replica().fail(e);
+                            }
+                        }
+                    }
+                },
+                executor));
+    }
+
+    private void supervise(Bootstrap bootstrap) {
+        Calls.pause(TICK_MILLIS, closing);
+        TarnException failure = replica().failure();
+        RaftNode running = node;
+        try {
+            if (failure != null) {
+                stopNode(failure.primaryMessage());
+            } else if (running != null) {
+                watch(running, bootstrap);
+            } else {
+                if (replica().position() == null) {
+                    bootstrap.joinOrFound();
+                }
+                startNode();
+            }
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof TarnException error
+                    && (error.code() == ErrorCode.CLUSTER_MISMATCH || error.code() == ErrorCode.FILE_FORMAT_UNKNOWN)) {
+                throw error;
+            }
+            setProblem(Calls.describe(e));
+            if (running != null) {
+                stopNode(problem);
+            }
+            if (id() != null) {
+                Calls.pause(config.options.electionTimeout().toMillis(), closing);
+            }
+        }
+    }
+
+    private void watch(RaftNode running, Bootstrap bootstrap) throws IOException {
+        String failure = running.failure();
+        if (failure != null) {
+            throw new IOException(failure);
+        }
+        Member leader = running.leader();
+        if (running.isBehind() && leader != null) {
+            stopNode("");
+            bootstrap.copyFrom(leader, Objects.requireNonNull(id()));
+        } else {
+            running.tick(Objects.requireNonNull(checkpointed));
+        }
+    }
+
+    private void startNode() {
+        LogDirectory directory = new LogDirectory(config, Objects.requireNonNull(id()));
+        List<Member> members = directory.reconcile(replica()).members();
+        members.forEach(member -> config.requireSecure(member.address()));
+        stopNode(problem);
+        node = new RaftNode(context(), Objects.requireNonNull(checkpointed), directory.path(), members);
+    }
+
+    private void stopNode(String reason) {
+        setProblem(reason);
+        RaftNode running = node;
+        node = null;
+        if (running != null) {
+            running.close();
+        }
+        IOUtils.cleanup(null, placeholder);
+        placeholder = null;
+    }
+
+    private void setProblem(String reason) {
+        if (!reason.isEmpty() && !reason.equals(problem)) {
+            LOGGER.log(System.Logger.Level.DEBUG, "Node {0}: {1}", localNode(), reason);
+        }
+        problem = reason;
+    }
+
+    private void send() {
+        queued.drainPermits();
+        closing.throwIfCancelled();
+        Proposal proposal = replica().nextEntry();
+        if (proposal == null) {
+            queued.acquireUninterruptibly();
+            return;
+        }
+        while (!proposal.isObsolete()) {
+            try {
+                running().append(proposal);
+                return;
+            } catch (IOException | RuntimeException e) {
+                Calls.pause(RETRY_MILLIS, closing);
+            }
+        }
+    }
+
+    RaftNode running() throws IOException {
+        RaftNode running = node;
+        if (running == null) {
+            throw new IOException(problem.isEmpty() ? "the node is joining the cluster" : problem);
+        }
+        return running;
+    }
+
+    @Override
+    public void onQueued() {
+        queued.release();
+    }
+
+    @Override
+    public void onCheckpoint(LogPosition position) {
+        checkpointed = position;
+    }
+
+    @Override
+    public void awaitCurrent(long timeoutNanos, Cancellation cancellation) {
+        long deadline = System.nanoTime() + timeoutNanos;
+        while (true) {
+            closing.throwIfCancelled();
+            replica().throwIfFailed();
+            try {
+                Calls.await(running().whenCurrent(), deadline - System.nanoTime(), cancellation);
+                return;
+            } catch (IOException | RejectedExecutionException e) {
+                if (System.nanoTime() - deadline >= 0) {
+                    throw new TarnException(
+                                    ErrorCode.NO_QUORUM,
+                                    "could not confirm with a quorum that this node is current: " + Calls.describe(e),
+                                    e)
+                            .withHint("Retry, use another node, or SET read_consistency = stale.");
+                }
+                Calls.pause(RETRY_MILLIS, cancellation);
+            }
+        }
+    }
+
+    @Override
+    public Cluster cluster() {
+        return new RatisCluster(this, context());
+    }
+
+    @Nullable
+    UUID id() {
+        LogPosition position = replica().position();
+        return position == null ? null : position.clusterId();
+    }
+
+    List<NodeStatus> nodes() {
+        RaftNode running = node;
+        boolean joining = replica().failure() == null && (id() == null || problem.isEmpty());
+        return running != null
+                ? running.statuses()
+                : List.of(context().status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, problem));
+    }
+
+    @Override
+    public String localNode() {
+        return config.self.name();
+    }
+
+    @Override
+    public int majority() {
+        RaftNode running = node;
+        return (running == null ? config.peers : running.members()).size() / 2 + 1;
+    }
+
+    @Override
+    public void share(Supplier<byte[]> report) {
+        progress = report;
+    }
+
+    @Override
+    public Map<String, byte[]> reports() {
+        RaftNode running = node;
+        return running == null ? Map.of() : running.progress();
+    }
+
+    @Override
+    public void close() {
+        closing.cancel(new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed"));
+        queued.release();
+        loops.forEach(CompletableFuture::join);
+        // Ratis abandons its shutdown if the thread is interrupted.
+        boolean interrupted = Thread.interrupted();
+        try {
+            running().handOver();
+        } catch (IOException e) {
+            LOGGER.log(System.Logger.Level.TRACE, "No leadership was handed over", e);
+        } finally {
+            stopNode("");
+            executor.shutdownNow();
+            client.close();
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

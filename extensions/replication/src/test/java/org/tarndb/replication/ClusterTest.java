@@ -1,0 +1,324 @@
+package org.tarndb.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.tarndb.replication.TestCluster.assertFails;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.io.File;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
+@Timeout(240)
+class ClusterTest {
+    private static final String PATIENT = ";limbo_timeout=60s";
+
+    private final Path directory;
+    private final TestCluster cluster;
+
+    ClusterTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.cluster = new TestCluster(directory);
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        cluster.close();
+    }
+
+    private static String once(String url, String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            return TestCluster.run(connection, sql);
+        }
+    }
+
+    private void assertRejected(String name, String properties, String message) {
+        assertFails("08001", message, () -> once(cluster.url(name) + properties, "SELECT 1"));
+    }
+
+    @Test
+    void convertedDatabaseSurvivesRollingRestart() throws Exception {
+        once(
+                cluster.url("a"),
+                "CREATE TABLE t (id serial, txn text DEFAULT ''); INSERT INTO t (txn) VALUES (tarn_transaction_id())");
+        String leader = cluster.startAll("abc", PATIENT + ";allowed_locations=*");
+        String follower = cluster.followers().get(0);
+        cluster.run(
+                leader,
+                "CREATE USER ann; CREATE TEMPORARY TABLE scratch AS SELECT 1 AS x; CREATE TABLE m (x int) WITH (engine = memory); INSERT INTO m VALUES (0)");
+        for (int i = 1; i <= 20; i++) {
+            cluster.run(leader, "UPDATE m SET x = x + 1");
+            assertEquals("" + i, cluster.run(follower, "SELECT x FROM m"));
+        }
+        for (String sql : List.of(
+                "DELETE FROM t",
+                "SELECT nextval('t_id_seq')",
+                "CREATE TEMPORARY TABLE u (x int)",
+                "CREATE INDEX i ON t (id) ONLINE",
+                "SELECT tarn_cluster_remove('a')")) {
+            assertFails("25006", cluster.address(leader), () -> cluster.run(follower, sql));
+        }
+        assertFails("42P01", "scratch", () -> cluster.run(follower, "TABLE scratch"));
+        assertFails(
+                "42501", "cluster", () -> once(cluster.url(leader), "SET ROLE ann; SELECT tarn_cluster_transfer('a')"));
+
+        cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
+        assertEquals(follower, cluster.leader());
+        assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
+        cluster.run(follower, "BACKUP TO '" + directory.resolve("copy") + "'");
+        once(cluster.url("copy"), "DELETE FROM t");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.stop(node);
+            assertRejected(node, "", "member of cluster");
+            cluster.run(cluster.leader(), "INSERT INTO t (txn) VALUES (tarn_transaction_id())");
+            cluster.start(node, "abc", PATIENT);
+            cluster.run(node, "TABLE t");
+        }
+        for (String node : List.of("a", "b", "c")) {
+            assertEquals(
+                    "4 4",
+                    cluster.run(
+                            node,
+                            "SELECT count(DISTINCT id) || ' ' || count(DISTINCT txn) FROM t WHERE tarn_transaction_status(txn) = 'committed'"));
+        }
+    }
+
+    @Test
+    void laggingWipedAndNewNodesCatchUp() throws Exception {
+        String options = PATIENT + ";memtable_size=1MB";
+        String leader = cluster.startAll("abc", options);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, "CREATE TABLE t (id serial PRIMARY KEY, u serial UNIQUE, v text) WITH (engine = lsm)");
+        cluster.stop(follower);
+        for (int i = 0; i < 2; i++) {
+            cluster.run(leader, "INSERT INTO t (v) SELECT repeat('x', 10000) FROM generate_series(1, 300)");
+            cluster.run(leader, "CHECKPOINT");
+        }
+        String id = cluster.local(leader, "cluster_id");
+        File segments =
+                directory.resolve(Path.of(leader, "raft", id, id, "current")).toFile();
+        cluster.await(() -> {
+            cluster.run(leader, "UPDATE t SET v = '' WHERE id = 1");
+            cluster.run(leader, "CHECKPOINT");
+            return Stream.of(segments.list())
+                            .filter(name -> name.startsWith("log_"))
+                            .count()
+                    == 1;
+        });
+        cluster.start(follower, "abc", options);
+        assertEquals("600", cluster.run(follower, "SELECT count(v) FROM t WHERE u > 0"));
+
+        // RATIS-2523: the cluster is idle, so only heartbeats reach the empty node.
+        cluster.stop(follower);
+        Files.move(directory.resolve(follower), directory.resolve("wiped"));
+        cluster.start(follower, "abc", options);
+        assertEquals("600", cluster.run(follower, "SELECT count(v) FROM t"));
+
+        assertRejected(
+                "twin",
+                ";node=" + follower + ";peers=" + follower + "=" + cluster.address("twin") + "," + leader + "="
+                        + cluster.address(leader),
+                "duplicate node name");
+        assertFails("42710", "duplicate", () -> cluster.run(leader, "SELECT tarn_cluster_add('b', '127.0.0.1:1')"));
+        assertFails("55000", "leader", () -> cluster.run(leader, "SELECT tarn_cluster_remove('" + leader + "')"));
+        String other = cluster.followers().get(1);
+        cluster.start("d", follower + "d", options);
+        cluster.run(leader, "SELECT tarn_cluster_add('d', '" + cluster.address("d") + "')");
+        cluster.run(leader, "SELECT tarn_cluster_remove('" + other + "')");
+        cluster.stop(other);
+        cluster.stop(leader);
+        cluster.run(cluster.leader(), "DELETE FROM t WHERE id > 7");
+        assertEquals("7", cluster.run("d", "SELECT count(v) FROM t"));
+    }
+
+    @Test
+    void poolAndPublicationFollowTheLeader() throws Exception {
+        Path password = Files.writeString(directory.resolve("password"), "secret");
+        for (String node : List.of("a", "b")) {
+            cluster.start(
+                    node,
+                    "ab",
+                    PATIENT + ";allowed_locations=*;password_file=" + password + ";listen="
+                            + cluster.address("sql " + node));
+        }
+        String follower = cluster.followers().get(0);
+        String lake = "'" + directory.resolve("lake") + "'";
+        String url = "jdbc:postgresql://" + cluster.address("sql a") + "," + cluster.address("sql b")
+                + "/tarn?user=tarn&password=secret&targetServerType=primary";
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(url);
+            pool.setMaximumPoolSize(1);
+            pool.setInitializationFailTimeout(-1);
+            cluster.await(() -> tryRun(
+                    pool,
+                    "CREATE TABLE t AS SELECT 1 AS x; CREATE PUBLICATION p FOR TABLE t TO " + lake
+                            + " EVERY INTERVAL '1' SECOND"));
+            awaitPublished();
+            assertEquals("", cluster.run(follower, "TABLE information_schema.tarn_publications"));
+            assertFails(
+                    "25006", cluster.address("sql " + cluster.leader()), () -> cluster.run(follower, "DELETE FROM t"));
+
+            assertEquals("t", once(url, "SELECT tarn_cluster_transfer('" + follower + "')"));
+            cluster.await(() -> tryRun(pool, "INSERT INTO t VALUES (2)"));
+            cluster.await(() -> cluster.run(follower, "SELECT sum(x) FROM snapshot(" + lake + ")")
+                    .equals("3"));
+        }
+    }
+
+    private void awaitPublished() throws Exception {
+        cluster.await(
+                () -> cluster.run(cluster.leader(), "SELECT count(last_csn) FROM information_schema.tarn_publications")
+                        .equals("1"));
+    }
+
+    /** Returns false if the connection turns out to be closed. */
+    private static boolean tryRun(HikariDataSource pool, String sql) throws SQLException {
+        try (Connection connection = pool.getConnection()) {
+            TestCluster.run(connection, sql);
+            return true;
+        } catch (SQLException e) {
+            if (!Set.of("57P01", "08006").contains(e.getSQLState())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Test
+    void leaderStepsDownUntilItCanWriteItsLog() throws Exception {
+        cluster.startAll("a", PATIENT);
+        cluster.run("a", "CREATE TABLE t AS SELECT 'kept' AS v");
+        String id = cluster.local("a", "cluster_id");
+        // Starting the next segment fails, because the directory has become a file.
+        Path storage = directory.resolve(Path.of("a", "raft", id, id));
+        Path moved = Files.move(storage, directory.resolve("moved"));
+        Files.createFile(storage);
+        assertFails(
+                "40000",
+                "no longer the leader",
+                () -> cluster.run("a", "INSERT INTO t SELECT repeat('x', 10000) FROM generate_series(1, 500)"));
+        cluster.awaitLocal("a", "role = 'STOPPED'");
+        Files.move(Files.createSymbolicLink(directory.resolve("link"), moved), storage, StandardCopyOption.ATOMIC_MOVE);
+        cluster.run(cluster.leader(), "INSERT INTO t VALUES ('new')");
+        assertEquals("kept,new", cluster.run("a", "SELECT v FROM t ORDER BY v"));
+    }
+
+    @Test
+    void survivorReplacesLostCluster() throws Exception {
+        String survivor = cluster.startAll("ab", "");
+        String lost = cluster.followers().get(0);
+        cluster.run(survivor, "CREATE TABLE t AS SELECT 1 AS x");
+        String id = cluster.local(survivor, "cluster_id");
+        cluster.run(survivor, "BEGIN; INSERT INTO t VALUES (2)");
+        String transaction = cluster.run(survivor, "SELECT tarn_transaction_id()");
+        cluster.stop(lost);
+        assertFails("08007", transaction, () -> cluster.run(survivor, "COMMIT"));
+        cluster.run(survivor, "SET statement_timeout = 200");
+        assertFails("57014", "timeout", () -> cluster.run(survivor, "TABLE t"));
+        cluster.run(survivor, "RESET statement_timeout; SET read_consistency = stale");
+        assertEquals("1", cluster.run(survivor, "TABLE t"));
+        cluster.stop(survivor);
+
+        assertRejected(survivor, cluster.properties(lost, "ab"), "belongs to node");
+        assertRejected(survivor, cluster.properties(survivor, "ab") + ";recover_cluster=x", id);
+        cluster.start(survivor, "ab", ";recover_cluster=" + id);
+        assertEquals("1,2", cluster.run(cluster.leader(), "SELECT x FROM t ORDER BY x"));
+        assertEquals("committed", cluster.run(survivor, "SELECT tarn_transaction_status('" + transaction + "')"));
+        cluster.run(survivor, "DELETE FROM t");
+        assertRejected(lost, cluster.properties(lost, "ab"), "does not belong to cluster");
+        once(cluster.url("x"), "CREATE TABLE own AS SELECT 5");
+        assertRejected("x", cluster.properties("x", "xab"), "does not belong to cluster");
+        assertEquals("5", once(cluster.url("x"), "TABLE own"));
+    }
+
+    @Test
+    void peersNeedTrustedCertificate() throws Exception {
+        String authority = ";peer_tls_ca=" + directory.resolve("good.crt");
+        String leader = cluster.startAll("ab", PATIENT + certificate("good") + authority);
+        cluster.run(leader, "CREATE TABLE t AS SELECT 1");
+        assertEquals("1", cluster.run(cluster.followers().get(0), "TABLE t"));
+        cluster.start("x", "ax", ";limbo_timeout=100ms" + certificate("bad") + authority);
+        cluster.start("y", "ay", ";limbo_timeout=100ms");
+        for (String node : List.of("x", "y")) {
+            cluster.awaitLocal(node, "role = 'JOINING' AND error LIKE 'could not reach%'");
+            assertFails("57P03", "quorum", () -> cluster.run(node, "TABLE t"));
+        }
+    }
+
+    /** Writes a self-signed certificate and its key, and returns the properties that name them. */
+    private String certificate(String name) throws Exception {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
+        Collections.addAll(
+                command,
+                ("-genkeypair -keyalg EC -storepass secret -ext san=ip:127.0.0.1 -dname CN=" + name + " -keystore "
+                                + name)
+                        .split(" ", -1));
+        assertEquals(
+                0,
+                new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor());
+        char[] password = "secret".toCharArray();
+        KeyStore store = KeyStore.getInstance(directory.resolve(name).toFile(), password);
+        return ";peer_tls_certificate="
+                + pem(
+                        name + ".crt",
+                        "CERTIFICATE",
+                        store.getCertificate("mykey").getEncoded()) + ";peer_tls_key="
+                + pem(
+                        name + ".key",
+                        "PRIVATE KEY",
+                        store.getKey("mykey", password).getEncoded());
+    }
+
+    private Path pem(String name, String label, byte[] bytes) throws IOException {
+        return Files.writeString(
+                directory.resolve(name),
+                "-----BEGIN " + label + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END "
+                        + label + "-----\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    node=a                                        | must be set together
+    peers=a=localhost:1                           | must be set together
+    node=b;peers=a=localhost:1                    | is not among
+    node=a;peers=a=localhost                      | invalid node address
+    node=a;peers=a=localhost:1,a=localhost:2      | duplicate node
+    node=a;peers=a=localhost:1,b=192.0.2.1:1      | mutual TLS
+    node=a;peers=a=localhost:1;peer_bind=0.0.0.0:1| mutual TLS
+    node=a;peers=a=localhost:1;peer_tls_ca=x      | peer_tls_key
+    """)
+    void rejectsInvalidProperties(String properties, String message) {
+        assertRejected("a", ";" + properties, message);
+    }
+
+    @Test
+    void reportsPortInUse() throws Exception {
+        try (ServerSocket socket = new ServerSocket(0)) {
+            assertRejected("a", ";node=a;peers=a=127.0.0.1:" + socket.getLocalPort(), "could not start node");
+        }
+        assertFails("55000", "not replicated", () -> once(cluster.url("a"), "SELECT tarn_cluster_remove('a')"));
+    }
+}

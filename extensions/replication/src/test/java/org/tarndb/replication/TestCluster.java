@@ -1,0 +1,153 @@
+package org.tarndb.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.function.Executable;
+import org.tarndb.storage.error.Cancellation;
+
+/** Nodes in this JVM that communicate over loopback. Each stays open through one connection. */
+final class TestCluster implements AutoCloseable {
+    private final Path directory;
+    private final Map<String, String> addresses = new HashMap<>();
+    private final Map<String, Connection> running = new TreeMap<>();
+
+    TestCluster(Path directory) {
+        this.directory = directory;
+    }
+
+    String address(String name) {
+        return addresses.computeIfAbsent(name, key -> {
+            try (ServerSocket socket = new ServerSocket(0)) {
+                return "127.0.0.1:" + socket.getLocalPort();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+
+    String url(String name) {
+        return "jdbc:tarn:" + directory.resolve(name);
+    }
+
+    /** Returns the properties of a node, given the one-letter names of its peers. */
+    String properties(String node, String peers) {
+        return ";election_timeout=2s;node=" + node + ";peers="
+                + peers.chars()
+                        .mapToObj(Character::toString)
+                        .map(peer -> peer + "=" + address(peer))
+                        .collect(Collectors.joining(","));
+    }
+
+    void start(String node, String peers, String extra) throws SQLException {
+        running.put(node, DriverManager.getConnection(url(node) + properties(node, peers) + extra));
+    }
+
+    /** Starts nodes, and returns the leader once all of them have joined. */
+    String startAll(String peers, String extra) throws Exception {
+        for (char node : peers.toCharArray()) {
+            start(String.valueOf(node), peers, extra);
+        }
+        for (String node : running.keySet()) {
+            awaitLocal(node, "role IN ('LEADER', 'FOLLOWER')");
+        }
+        return leader();
+    }
+
+    void stop(String node) throws SQLException {
+        Objects.requireNonNull(running.remove(node)).close();
+    }
+
+    String leader() throws Exception {
+        List<String> leaders = new ArrayList<>();
+        await(() -> {
+            for (String node : running.keySet()) {
+                if (run(node, "SHOW transaction_read_only").equals("off")) {
+                    return leaders.add(node);
+                }
+            }
+            return false;
+        });
+        return leaders.get(0);
+    }
+
+    List<String> followers() throws Exception {
+        String leader = leader();
+        return running.keySet().stream().filter(node -> !node.equals(leader)).toList();
+    }
+
+    String run(String node, String sql) throws SQLException {
+        return run(Objects.requireNonNull(running.get(node)), sql);
+    }
+
+    /** Returns the first column of a statement's result, separated by commas. */
+    static String run(Connection connection, String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            if (statement.execute(sql)) {
+                for (ResultSet rows = statement.getResultSet(); rows.next(); ) {
+                    values.add(rows.getString(1));
+                }
+            }
+        }
+        return String.join(",", values);
+    }
+
+    String local(String node, String expression) throws SQLException {
+        return run(node, "SELECT " + expression + " FROM information_schema.tarn_cluster WHERE is_local = 'YES'");
+    }
+
+    void awaitLocal(String node, String condition) throws Exception {
+        await(() -> local(node, "(" + condition + ")::int").equals("1"));
+    }
+
+    void await(Callable<Boolean> condition) throws Exception {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        while (!condition.call()) {
+            if (System.nanoTime() - deadline > 0) {
+                StringBuilder state = new StringBuilder("timed out");
+                for (String node : running.keySet()) {
+                    state.append('\n')
+                            .append(
+                                    run(
+                                            node,
+                                            "SELECT concat_ws(' ', node, role, term, applied_index, error) FROM information_schema.tarn_cluster"));
+                }
+                throw new AssertionError(state);
+            }
+            Calls.pause(50, Cancellation.never());
+        }
+    }
+
+    static void assertFails(String sqlState, String message, Executable action) {
+        SQLException error = assertThrows(SQLException.class, action);
+        assertEquals(sqlState, error.getSQLState(), error::toString);
+        assertTrue(error.toString().contains(message), error::toString);
+    }
+
+    @Override
+    public void close() throws SQLException {
+        for (String node : List.copyOf(running.keySet())) {
+            stop(node);
+        }
+    }
+}

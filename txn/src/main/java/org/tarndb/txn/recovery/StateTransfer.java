@@ -1,0 +1,174 @@
+package org.tarndb.txn.recovery;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.Crc32c;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ConfirmedState;
+
+/**
+ * The content of a checkpoint as a stream of checksummed chunks, for a node that cannot catch up from the log. Neither
+ * side holds more than one chunk. The receiver builds incomplete indexes itself. Not thread-safe.
+ */
+public final class StateTransfer implements AutoCloseable {
+    private static final int VERSION = 1;
+    private static final int CHUNK_BYTES = 1 << 20;
+    private static final String SOURCE = "database transfer";
+
+    private final ConfirmedState state;
+    private final Pin pin;
+    private final Deque<SortedStore> stores = new ArrayDeque<>();
+    private @Nullable Cursor<byte[]> cursor;
+    private long chunks;
+
+    /** Takes ownership of a pin that was acquired before the state. */
+    public StateTransfer(ConfirmedState state, Pin pin) {
+        this.state = state;
+        this.pin = pin;
+    }
+
+    /** Returns the next chunk. The receiver determines when the stream has ended. */
+    public byte[] next() {
+        ByteWriter writer = new ByteWriter().putVarint(chunks);
+        if (chunks++ == 0) {
+            writeHeader(writer);
+        } else {
+            writeEntries(writer);
+        }
+        byte[] body = writer.toBytes();
+        return new ByteWriter()
+                .putByte(VERSION)
+                .putBytes(body)
+                .putLong(Crc32c.of(body, 0, body.length))
+                .toBytes();
+    }
+
+    private void writeHeader(ByteWriter writer) {
+        DatabaseVersion version = state.version();
+        writer.putVarint(version.csn())
+                .putBytes(CatalogCodec.encode(version.catalog()))
+                .putBytes(CheckpointProperties.of(state).encode());
+        for (TableDef table : version.catalog().tables()) {
+            TableVersion data = Objects.requireNonNull(version.table(table.id()));
+            boolean temporary = table.name().isTemporary();
+            stores.add(temporary ? SortedStore.empty() : data.rows());
+            for (IndexDef index : table.indexes()) {
+                IndexVersion entries = Objects.requireNonNull(data.index(index.id()));
+                writer.putBoolean(entries.isComplete());
+                if (entries.isComplete()) {
+                    stores.add(temporary ? SortedStore.empty() : entries.entries());
+                }
+            }
+        }
+    }
+
+    private void writeEntries(ByteWriter writer) {
+        Cursor<byte[]> entries = cursor != null ? cursor : stores.remove().cursor(KeyRange.all());
+        long bytes = 0;
+        while (bytes < CHUNK_BYTES && entries.next()) {
+            byte[] key = entries.key();
+            byte[] value = entries.value();
+            writer.putBoolean(true).putBytes(key).putBytes(value);
+            bytes += (long) key.length + value.length;
+        }
+        cursor = bytes < CHUNK_BYTES ? null : entries;
+        writer.putBoolean(false).putBoolean(cursor != null);
+    }
+
+    @Override
+    public void close() {
+        pin.close();
+    }
+
+    /**
+     * Builds a private state from chunks. The caller must hold a pin.
+     *
+     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED, FILE_FORMAT_UNKNOWN, DISK_FULL or IO_ERROR
+     */
+    public static ConfirmedState receive(Supplier<byte[]> chunks, StoreManager stores) {
+        return new Receiver(chunks, stores).readState();
+    }
+
+    private static final class Receiver {
+        private final Supplier<byte[]> chunks;
+        private final StoreManager stores;
+        private long expected;
+
+        Receiver(Supplier<byte[]> chunks, StoreManager stores) {
+            this.chunks = chunks;
+            this.stores = stores;
+        }
+
+        ConfirmedState readState() {
+            ByteReader header = nextChunk();
+            long csn = header.getVarint();
+            Catalog catalog = CatalogCodec.decode(header.getBytes(), SOURCE);
+            CheckpointProperties properties = CheckpointProperties.decode(header.getBytes(), SOURCE);
+            DatabaseVersion version =
+                    DatabaseVersion.empty().withCatalog(catalog).withSequencePositions(properties.sequencePositions());
+            for (TableDef table : catalog.tables()) {
+                version = version.withTable(table.id(), readTable(table, header))
+                        .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
+            }
+            return new ConfirmedState(version.withCsn(csn), csn, properties.outcomes(), properties.logPosition());
+        }
+
+        private TableVersion readTable(TableDef table, ByteReader header) {
+            TableVersion data = TableVersion.empty().withRows(readStore(stores.space(table)));
+            for (IndexDef index : table.indexes()) {
+                data = data.withIndex(
+                        header.getBoolean()
+                                ? new IndexVersion(
+                                        index.id(), readStore(stores.space(table.entries(index))), BuildCursor.END)
+                                : IndexVersion.startBuild(index.id()));
+            }
+            return data;
+        }
+
+        private SortedStore readStore(StoreSpace space) {
+            try (StoreLoader loader = space.loader()) {
+                ByteReader chunk;
+                do {
+                    chunk = nextChunk();
+                    while (chunk.getBoolean()) {
+                        byte[] key = chunk.getBytes();
+                        byte[] value = chunk.getBytes();
+                        loader.add(key, value.length == 0 ? SortedStore.NO_VALUE : value);
+                    }
+                } while (chunk.getBoolean());
+                return loader.build();
+            }
+        }
+
+        private ByteReader nextChunk() {
+            ByteReader frame = new ByteReader(chunks.get(), SOURCE);
+            frame.requireVersion(VERSION);
+            byte[] body = frame.getBytes();
+            ByteReader reader = new ByteReader(body, SOURCE);
+            if (frame.getLong() != Crc32c.of(body, 0, body.length) || reader.getVarint() != expected) {
+                throw frame.corruptionError("chunk " + expected + " is damaged or missing");
+            }
+            expected++;
+            return reader;
+        }
+    }
+}

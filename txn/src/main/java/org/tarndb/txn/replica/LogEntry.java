@@ -1,0 +1,62 @@
+package org.tarndb.txn.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.journal.JournalRecord;
+
+/**
+ * The content of a replicated log entry: either a batch of journal records, or a fragment of one large record.
+ *
+ * @param term the term in which the records were prepared
+ * @param previousCsn the CSN of the version on which the first record was prepared
+ * @param offsetBytes the size of the record's earlier fragments
+ * @param complete whether the last record ends in this entry
+ */
+record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete, List<Item> items) {
+    private static final int VERSION = 1;
+
+    /** A record or fragment with its CSN. */
+    record Item(long csn, JournalRecord record) {}
+
+    long lastCsn() {
+        return items.get(items.size() - 1).csn;
+    }
+
+    boolean isFragment() {
+        return offsetBytes > 0 || !complete;
+    }
+
+    byte[] encode() {
+        ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(term).putVarint(previousCsn);
+        writer.putVarint(offsetBytes).putBoolean(complete).putVarint(items.size());
+        for (Item item : items) {
+            writer.putVarint(item.csn).putVarint(item.record.parts().size());
+            item.record.parts().forEach(writer::putBytes);
+        }
+        return writer.toBytes();
+    }
+
+    static LogEntry decode(byte[] bytes) {
+        ByteReader reader = new ByteReader(bytes, "replicated log entry");
+        reader.requireVersion(VERSION);
+        LogEntry entry = new LogEntry(
+                reader.getVarint(), reader.getVarint(), reader.getVarint(), reader.getBoolean(), readItems(reader));
+        reader.requireEnd();
+        return entry;
+    }
+
+    private static List<Item> readItems(ByteReader reader) {
+        List<Item> items = new ArrayList<>();
+        for (int i = reader.getCount(); i > 0; i--) {
+            long csn = reader.getVarint();
+            List<byte[]> parts = new ArrayList<>();
+            for (int j = reader.getCount(); j > 0; j--) {
+                parts.add(reader.getBytes());
+            }
+            items.add(new Item(csn, JournalRecord.ofParts(parts)));
+        }
+        return items;
+    }
+}

@@ -1,0 +1,347 @@
+package org.tarndb.txn.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.RecordSpool;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.Replay;
+import org.tarndb.txn.recovery.StateTransfer;
+import org.tarndb.txn.schema.TemporarySchemas;
+import org.tarndb.txn.statement.TransactionContext;
+
+/**
+ * One node's copy of the database, as its {@link ReplicatedLog} sees it. Thread-safe, except that calls to {@link
+ * #apply}, {@link #found} and {@link #install} must not overlap.
+ */
+public final class Replica {
+    /** The epochs skipped after losing a majority, which may have used terms that this node never saw. */
+    private static final long LOST_EPOCHS = 1000;
+
+    private final TransactionContext context;
+    private final CommitPipeline pipeline;
+    private final ReplicatedJournal journal;
+    private final Checkpointer checkpointer;
+    private final DatabaseFiles files;
+    private final Replay replay;
+    private final RecordSpool fragments;
+    private final Cancellation closing = new Cancellation();
+
+    /** The last applied entry. It is ahead of the pipeline's position while a record is incomplete. */
+    private volatile @Nullable LogPosition applied;
+
+    private volatile @Nullable TarnException failure;
+
+    /** The last term in which this node can no longer start leading. Guarded by the commit latch. */
+    private long spentTerm;
+
+    public Replica(
+            TransactionContext context, ReplicatedJournal journal, Checkpointer checkpointer, DatabaseFiles files) {
+        this.context = context;
+        this.pipeline = context.pipeline;
+        this.journal = journal;
+        this.checkpointer = checkpointer;
+        this.files = files;
+        this.replay = new Replay(context.sorts, true);
+        this.fragments = context.sorts.newSpool();
+
+        this.applied = pipeline.position();
+        pipeline.stepDown(followerError(null));
+    }
+
+    /** Returns the position that a checkpoint would record now, or null if the node belongs to no cluster yet. */
+    public @Nullable LogPosition position() {
+        return pipeline.position();
+    }
+
+    /** Returns the index of the last applied entry, or -1. */
+    public long appliedIndex() {
+        LogPosition last = applied;
+        return last == null ? -1 : last.index();
+    }
+
+    /** Returns the CSN of the confirmed version, which is 0 for a database that was never written. */
+    public long csn() {
+        return pipeline.confirmed().csn();
+    }
+
+    /** Returns the term in which this node accepts writes, or -1. */
+    public long leaderTerm() {
+        SendQueue queue = journal.queue();
+        return queue == null ? -1 : queue.term();
+    }
+
+    /** Throws READ_ONLY_TRANSACTION, naming the leader, unless this node accepts writes. */
+    public void requireLeader() {
+        pipeline.requireWritable();
+    }
+
+    /** Returns the error that has stopped this node, or null. */
+    public @Nullable TarnException failure() {
+        return failure;
+    }
+
+    /** Returns the next entry to append, or null. One thread must call this and append the entries in order. */
+    public @Nullable Proposal nextEntry() {
+        SendQueue queue = journal.queue();
+        if (queue == null) {
+            return null;
+        }
+        try {
+            return queue.poll();
+        } catch (TarnException e) {
+            if (queue.isClosed()) {
+                return null; // Stepping down has deleted the file of a large record.
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Applies a committed entry, in log order. Entries that were applied before are skipped.
+     *
+     * @param content the bytes of a {@link Proposal}, or null for an entry that the log created itself
+     * @throws TarnException if the entry cannot be applied, which stops the node without applying any part of it
+     */
+    public void apply(long term, long index, byte @Nullable [] content) {
+        throwIfFailed();
+        LogPosition previous = Objects.requireNonNull(applied);
+        if (index <= previous.index()) {
+            return;
+        }
+        try {
+            if (index != previous.index() + 1) {
+                throw TarnException.internal("log entry " + index + " follows entry " + previous.index());
+            }
+            if (term != previous.term()) {
+                stepDown(term - 1);
+                fragments.close();
+            }
+            LogPosition position = previous.at(term, index);
+            LogEntry entry = content == null ? null : LogEntry.decode(content);
+            if (entry != null && content != null && followsOn(entry, term)) {
+                apply(entry, position);
+                journal.onApplied(entry.complete() ? entry.items().size() : 0, content.length);
+            }
+            // A checkpoint must not skip the fragments of an incomplete record.
+            pipeline.underLatch(() ->
+                    pipeline.setPosition(fragments.sizeBytes() == 0 ? position : Objects.requireNonNull(position())));
+            applied = position;
+            context.afterCommit();
+        } catch (RuntimeException | Error e) {
+            fail(e);
+            throwIfFailed();
+        }
+    }
+
+    /** Returns whether an entry was prepared on the current state. Every node reaches the same answer. */
+    private boolean followsOn(LogEntry entry, long term) {
+        return entry.term() == term && entry.previousCsn() == csn() && entry.offsetBytes() == fragments.sizeBytes();
+    }
+
+    private void apply(LogEntry entry, LogPosition position) {
+        // The leader keeps the fragments too, because it may step down before the last one commits.
+        if (entry.isFragment()) {
+            entry.items().get(0).record().parts().forEach(fragments::add);
+        }
+        if (!entry.complete()) {
+            return;
+        }
+        if (!confirm(entry, position)) {
+            execute(
+                    entry.isFragment()
+                            ? List.of(new LogEntry.Item(entry.lastCsn(), fragments.record()))
+                            : entry.items(),
+                    position);
+        }
+        fragments.close();
+    }
+
+    /** Confirms the entry's prepared commits. Returns false if they are not in this node's limbo. */
+    private boolean confirm(LogEntry entry, LogPosition position) {
+        pipeline.holdLatch();
+        try {
+            if (leaderTerm() != entry.term()) {
+                return false;
+            }
+            pipeline.durable(entry.lastCsn());
+            pipeline.setPosition(position);
+            return true;
+        } finally {
+            pipeline.releaseLatch();
+        }
+    }
+
+    private void execute(List<LogEntry.Item> items, LogPosition position) {
+        context.awaitWriteCapacity(closing);
+        try (Pin pin = context.stores.pin()) {
+            DatabaseVersion base = pipeline.tip();
+            List<Replay.Commit> optimistic = replay(base, items);
+            pipeline.underLatch(() -> {
+                // Only an index build step can have moved a follower's tip.
+                List<Replay.Commit> commits = pipeline.tip() == base ? optimistic : replay(pipeline.tip(), items);
+                commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
+                pipeline.setPosition(position);
+            });
+        }
+    }
+
+    private List<Replay.Commit> replay(DatabaseVersion base, List<LogEntry.Item> items) {
+        List<Replay.Commit> commits = new ArrayList<>();
+        DatabaseVersion version = base;
+        for (LogEntry.Item item : items) {
+            Replay.Commit commit = replay.apply(version, item.csn(), item.record());
+            commits.add(commit);
+            version = commit.version();
+        }
+        return commits;
+    }
+
+    /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
+    public synchronized void promote(long term) {
+        if (pipeline.isLeader()) {
+            return;
+        }
+        try (Pin pin = context.stores.pin()) {
+            context.reseed();
+        }
+        pipeline.underLatch(() -> {
+            LogPosition position = Objects.requireNonNull(position());
+            if (term > spentTerm && term == position.term()) {
+                spentTerm = term;
+                journal.setQueue(new SendQueue(term, csn()));
+                pipeline.promote(position.epoch());
+                TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+            }
+        });
+    }
+
+    /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */
+    public void stepDown(long term) {
+        pipeline.underLatch(() -> {
+            spentTerm = Math.max(spentTerm, term);
+            SendQueue queue = journal.queue();
+            if (queue != null && queue.term() <= term) {
+                journal.setQueue(null);
+                pipeline.stepDown(followerError(null), queue.close());
+            }
+        });
+    }
+
+    /** Sets the description of the leader that rejected writers receive. Null means that no leader is known. */
+    public void setLeader(@Nullable String leader) {
+        pipeline.underLatch(() -> {
+            if (!pipeline.isLeader()) {
+                pipeline.stepDown(followerError(leader));
+            }
+        });
+    }
+
+    private static TarnException followerError(@Nullable String leader) {
+        return new TarnException(
+                        ErrorCode.READ_ONLY_TRANSACTION,
+                        "cannot write on a follower; "
+                                + (leader == null ? "no leader is known" : "the leader is " + leader))
+                .withHint("Retry the transaction on the leader.");
+    }
+
+    /** Stops the node until the database is reopened. Only stale reads remain possible. */
+    public void fail(Throwable cause) {
+        if (failure == null) {
+            TarnException error = new TarnException(
+                            ErrorCode.NODE_STOPPED,
+                            "cluster node has stopped: "
+                                    + (cause instanceof TarnException e ? e.primaryMessage() : cause),
+                            cause)
+                    .withHint("Fix the cause and restart the node.");
+            failure = error;
+            stepDown(Long.MAX_VALUE);
+            pipeline.close(error);
+        }
+    }
+
+    /** Throws NODE_STOPPED if the node has {@linkplain #fail failed}. */
+    public void throwIfFailed() {
+        TarnException error = failure;
+        if (error != null) {
+            throw error.wrap(error.code(), error.primaryMessage());
+        }
+    }
+
+    /** Makes the confirmed version the initial state of a new cluster. Durable after the next {@link #checkpoint}. */
+    public void found(UUID clusterId, long index) {
+        LogPosition old = position();
+        long baseEpoch = old != null
+                ? old.epoch() + LOST_EPOCHS
+                : files.incrementOpenCount(
+                        context.env.files(),
+                        pipeline.confirmedState().outcomes().lastEpoch());
+        LogPosition first =
+                new LogPosition(clusterId, old == null ? files.databaseId() : old.databaseId(), baseEpoch, 0, index);
+        fragments.close();
+        pipeline.underLatch(() -> {
+            spentTerm = 0;
+            pipeline.setPosition(first);
+        });
+        applied = first;
+    }
+
+    /** Starts copying the confirmed state to another node. The caller must close the result. */
+    public StateTransfer export() {
+        Pin pin = context.stores.pin();
+        return new StateTransfer(pipeline.confirmedState(), pin);
+    }
+
+    /**
+     * Replaces the database with a newer state, once all of it has arrived intact. Durable after the next {@link
+     * #checkpoint}. A failure leaves the database unchanged.
+     *
+     * @param chunks supplies the chunks of another node's {@link #export}
+     * @param beforeSwap receives the new position before any checkpoint can record it
+     */
+    public void install(Supplier<byte[]> chunks, Consumer<LogPosition> beforeSwap) {
+        try (Pin pin = context.stores.pin()) {
+            ConfirmedState state = StateTransfer.receive(chunks, context.stores);
+            LogPosition position = Objects.requireNonNull(state.position());
+            if (position.index() >= appliedIndex()) {
+                beforeSwap.accept(position);
+                fragments.close();
+                pipeline.install(state);
+                applied = position;
+            }
+        }
+    }
+
+    /** Writes a checkpoint and waits until it is durable. */
+    public void checkpoint() {
+        checkpointer.checkpoint();
+    }
+
+    /** Gives the prepared commits time to finish, and leaves the cluster. Writes must already be rejected. */
+    public void close() {
+        pipeline.underLatch(() -> spentTerm = Long.MAX_VALUE);
+        PendingCommit last = pipeline.lastPendingUpTo(Long.MAX_VALUE);
+        if (last != null) {
+            last.awaitWithinTimeout(context.env.waits());
+        }
+        stepDown(Long.MAX_VALUE);
+        closing.cancel(new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed"));
+        journal.close();
+        fragments.close();
+    }
+}

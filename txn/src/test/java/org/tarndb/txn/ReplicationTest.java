@@ -1,0 +1,357 @@
+package org.tarndb.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.SimulatedCluster.Commit;
+import org.tarndb.txn.SimulatedCluster.Node;
+import org.tarndb.txn.commit.LimboEntry;
+import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.replica.Proposal;
+import org.tarndb.txn.status.TransactionStatus;
+
+/** Tests each rule of docs/internals/replication.md on a simulated log. */
+class ReplicationTest {
+    private static final TableName BLOBS = new TableName("public", "blobs");
+    private static final int MEGABYTE = 1 << 20;
+
+    private final SimulatedCluster cluster = new SimulatedCluster(BuildOptions.DEFAULT);
+    private final Node first = cluster.nodes.get(0);
+    private final Node second = cluster.nodes.get(1);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    private void timeOut() {
+        first.db.scheduler.advance(DatabaseOptions.defaults().limboTimeout().toNanos());
+        first.db.scheduler.runUntilIdle();
+    }
+
+    private void createBlobs() {
+        TableSpec spec = new TableSpec(
+                BLOBS, List.of(new ColumnDef("v", SqlType.TEXT, true, null)), List.of(), "blobs_pkey", List.of());
+        cluster.write((db, transaction) -> transaction.execute(
+                "CREATE TABLE", Cancellation.never(), scope -> scope.schema().createTable(spec)));
+    }
+
+    private static TableDef blobs(Node node) {
+        return Objects.requireNonNull(node.db.database.confirmed().catalog().table(BLOBS));
+    }
+
+    private static Commit insertBlobs(Node node, int rows, int bytes) {
+        TableDef table = blobs(node);
+        return node.prepare((db, transaction) -> transaction.execute("INSERT", Cancellation.never(), scope -> {
+            for (int i = 0; i < rows; i++) {
+                scope.rows().insert(table, table.layout().encode(new Object[] {"x".repeat(bytes)}));
+            }
+            return 0;
+        }));
+    }
+
+    private void assertBlobs(long expected) {
+        for (Node node : cluster.nodes) {
+            assertEquals(
+                    expected, node.db.database.confirmed().table(blobs(node)).count(), node.name);
+        }
+    }
+
+    @Test
+    void confirmsBatchOnlyWhenItIsApplied() {
+        List<Commit> commits = List.of(first.insert(1, 1), first.insert(2, 2));
+        assertTrue(cluster.append());
+        assertFalse(cluster.append(), "one entry carries both commits");
+        cluster.commit();
+        second.catchUp();
+        assertEquals(Map.of(), first.db.rows());
+        assertEquals(
+                LimboEntry.WaitReason.QUORUM, first.db.database.limbo().get(0).waitReason());
+        assertEquals(
+                TransactionStatus.UNKNOWN,
+                first.db.database.status(commits.get(0).id()));
+        commits.forEach(commit -> assertTrue(commit.call().isBlocked()));
+        cluster.assertRows(Map.of(1L, 1L, 2L, 2L));
+        commits.forEach(commit -> commit.call().result());
+    }
+
+    @Test
+    void ignoresRepeatedEntry() {
+        first.insert(1, 1);
+        cluster.append();
+        SimulatedCluster.Entry insert = cluster.log.get(cluster.log.size() - 1);
+        cluster.replicate();
+        cluster.write((db, transaction) -> db.delete(transaction, 1));
+        cluster.log.add(insert);
+        cluster.assertRows(Map.of());
+    }
+
+    @Test
+    void ignoresEntryWithoutItsPredecessor() {
+        first.insert(1, 1);
+        first.replica().nextEntry();
+        first.insert(2, 2);
+        cluster.assertRows(Map.of());
+    }
+
+    @Test
+    void ignoresEntryAppendedInLaterTerm() {
+        Commit commit = first.insert(1, 1);
+        Proposal proposal = Objects.requireNonNull(first.replica().nextEntry());
+        cluster.elect(0);
+        assertEquals(ErrorCode.COMMIT_ROLLED_BACK, commit.error());
+        assertFalse(proposal.beginAppend());
+        cluster.log.add(new SimulatedCluster.Entry(2, proposal.bytes()));
+        cluster.assertRows(Map.of());
+    }
+
+    /** Compare Tarantool issue 13085, and ArcadeDB issue 4790, where only the committing thread applied an entry. */
+    @Test
+    void timeoutNeverRollsBack() {
+        Commit commit = first.insert(1, 1);
+        cluster.append();
+        timeOut();
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.error());
+        assertTrue(String.valueOf(commit.call().failure()).contains("tarn_transaction_status('" + commit.id() + "')"));
+        cluster.assertRows(Map.of(1L, 1L));
+        assertEquals(TransactionStatus.COMMITTED, first.db.database.status(commit.id()));
+    }
+
+    /** Compare ArcadeDB issues 4740 and 5407: a former leader must execute an entry that it did not confirm. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "false, 0", "false, 1"})
+    void newLeaderResolvesUnknownOutcome(boolean survives, int winner) {
+        Commit sent = first.insert(1, 1);
+        cluster.append();
+        Commit unsent = first.insert(2, 2);
+        first.stepDown();
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, sent.error());
+        assertEquals(ErrorCode.COMMIT_ROLLED_BACK, unsent.error());
+        assertSame(first.db.pipeline().confirmed(), first.db.pipeline().tip());
+        cluster.nodes.forEach(node -> assertEquals(TransactionStatus.UNKNOWN, node.db.database.status(sent.id())));
+        if (!survives) {
+            cluster.truncate();
+        }
+        cluster.elect(winner);
+        cluster.assertRows(survives ? Map.of(1L, 1L) : Map.of());
+        for (Node node : cluster.nodes) {
+            assertEquals(
+                    survives ? TransactionStatus.COMMITTED : TransactionStatus.ROLLED_BACK,
+                    node.db.database.status(sent.id()));
+            assertEquals(TransactionStatus.ROLLED_BACK, node.db.database.status(unsent.id()));
+            node.db.checkNoLeaks();
+        }
+    }
+
+    @Test
+    void leaderThatCrashesBeforeConfirmingRecoversTheCommit() {
+        first.insert(1, 1);
+        cluster.append();
+        cluster.commit();
+        first.run(first.replica()::checkpoint);
+        cluster.crash(0, 1);
+        cluster.elect(0);
+        cluster.assertRows(Map.of(1L, 1L));
+    }
+
+    @Test
+    void deposedLeaderDoesNotConfirmAnotherCommitWithTheSameCsn() {
+        Commit lost = first.insert(1, 1);
+        cluster.append();
+        cluster.truncate();
+        cluster.elect(1);
+        second.insert(2, 2);
+        cluster.assertRows(Map.of(2L, 2L));
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, lost.error());
+    }
+
+    @Test
+    void transactionCannotCommitInAnotherTerm() {
+        Transaction writer = first.db.begin();
+        first.db.insert(writer, 1, 1L);
+        Transaction early = second.db.begin();
+        cluster.elect(0);
+        assertEquals(
+                "40001",
+                assertThrows(TarnException.class, writer::commit).code().sqlState());
+        cluster.elect(1);
+        second.db.insert(early, 2, 2L);
+        assertEquals(
+                "40001", assertThrows(TarnException.class, early::commit).code().sqlState());
+        cluster.assertRows(Map.of());
+    }
+
+    @Test
+    void readerSurvivesStepDown() {
+        Transaction reader = first.db.database.begin(IsolationLevel.REPEATABLE_READ, false);
+        reader.register();
+        reader.view();
+        cluster.elect(1);
+        cluster.write((db, transaction) -> db.insert(transaction, 1, 1L));
+        assertEquals(
+                0,
+                reader.queryView(Cancellation.never()).table(first.db.table()).count());
+        reader.commit();
+    }
+
+    @Test
+    void ignoresPromotionAfterStepDown() {
+        first.stepDown();
+        first.replica().promote(1);
+        assertEquals(ErrorCode.READ_ONLY_TRANSACTION, first.insert(1, 1).error());
+    }
+
+    @Test
+    void interruptDoesNotEndCommitWait() {
+        Transaction transaction = first.db.begin();
+        first.db.insert(transaction, 1, 1L);
+        Call<?> commit = first.client(() -> {
+            Thread.currentThread().interrupt();
+            transaction.commit();
+            assertTrue(Thread.interrupted());
+        });
+        assertTrue(commit.isBlocked());
+        cluster.replicate();
+        commit.result();
+    }
+
+    @Test
+    void closesWithoutQuorum() {
+        Commit commit = first.insert(1, 1);
+        cluster.append();
+        Call<?> close = first.client(first.db.database::close);
+        first.db.scheduler.runUntilIdle();
+        timeOut();
+        close.result();
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.error());
+    }
+
+    @Test
+    void unreadableEntryStopsNode() {
+        long next = second.replica().appliedIndex() + 1;
+        TarnException error =
+                assertThrows(TarnException.class, () -> second.replica().apply(1, next, new byte[] {99}));
+        assertEquals(
+                ErrorCode.FILE_FORMAT_UNKNOWN,
+                ((TarnException) Objects.requireNonNull(error.getCause()).getCause()).code());
+        assertThrows(TarnException.class, () -> second.replica().apply(1, next, null));
+        second.replica().promote(1);
+        assertEquals(ErrorCode.NODE_STOPPED, second.insert(1, 1).error());
+    }
+
+    @Test
+    void newLeaderContinuesObjectAndRowIds() {
+        cluster.elect(1);
+        createBlobs();
+        for (int winner : new int[] {0, 1, 2, 0}) {
+            cluster.elect(winner);
+            insertBlobs(cluster.leader(), 1, 1);
+            cluster.replicate();
+        }
+        assertBlobs(4);
+        cluster.assertRows(Map.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void appliesLargeTransactionAtomically(boolean survives) {
+        createBlobs();
+        Commit commit = insertBlobs(first, 30, MEGABYTE / 10);
+        cluster.append();
+        cluster.log.add(cluster.log.get(cluster.log.size() - 1));
+        cluster.commit();
+        cluster.nodes.forEach(Node::catchUp);
+        assertBlobs(0);
+        second.run(second.replica()::checkpoint);
+        cluster.crash(1, 1);
+        while (cluster.append()) {
+            assertTrue(commit.call().isBlocked());
+        }
+        first.stepDown();
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.error());
+        if (!survives) {
+            cluster.truncate();
+        }
+        cluster.elect(1);
+        insertBlobs(cluster.leader(), 1, 1);
+        cluster.replicate();
+        assertBlobs(survives ? 31 : 1);
+    }
+
+    @Test
+    void progressExtendsTimeout() {
+        createBlobs();
+        Commit commit = insertBlobs(first, 30, MEGABYTE / 10);
+        while (cluster.append()) {
+            first.db.scheduler.advance(TimeUnit.SECONDS.toNanos(4));
+            first.db.scheduler.runUntilIdle();
+            cluster.commit();
+            first.catchUp();
+        }
+        commit.call().result();
+    }
+
+    @Test
+    void throttlesBeforeAppendWhenLimboIsFull() {
+        createBlobs();
+        Commit large = insertBlobs(first, 17, MEGABYTE);
+        Commit throttled = first.insert(1, 1);
+        assertEquals(1, first.db.pipeline().limboSize());
+        timeOut();
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, large.error());
+        assertEquals(ErrorCode.COMMIT_ROLLED_BACK, throttled.error());
+    }
+
+    @Test
+    void installsOnlyIntactTransfer() {
+        createBlobs();
+        Commit commit = insertBlobs(first, 15, MEGABYTE / 10);
+        while (cluster.append()) {
+            cluster.commit();
+        }
+        first.catchUp();
+        DatabaseVersion before = second.db.database.confirmedVersion();
+        for (int damaged = 0; damaged < 4; damaged++) {
+            AtomicInteger countdown = new AtomicInteger(damaged);
+            TarnException error = assertThrows(
+                    TarnException.class,
+                    () -> second.copyFrom(first, chunk -> {
+                        chunk[chunk.length / 2] ^= (byte) (countdown.getAndDecrement() == 0 ? 1 : 0);
+                        return chunk;
+                    }));
+            assertEquals(ErrorCode.FILE_CORRUPTED, error.code());
+            assertSame(before, second.db.database.confirmedVersion());
+        }
+        second.copyFrom(first, chunk -> chunk);
+        second.run(second.replica()::checkpoint);
+        Node restarted = cluster.crash(1, 1);
+        assertEquals(first.replica().position(), restarted.replica().position());
+        assertEquals(TransactionStatus.COMMITTED, restarted.db.database.status(commit.id()));
+        cluster.replicate();
+        assertBlobs(15);
+    }
+}
