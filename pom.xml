@@ -34,6 +34,7 @@
     <module>cli</module>
     <module>extensions/remote-shell</module>
     <module>extensions/snapshots-demo</module>
+    <module>extensions/cluster-demo</module>
     <module>extensions/hibernate</module>
     <module>extensions/flyway</module>
     <module>extensions/liquibase</module>
@@ -195,6 +196,16 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-remote-shell</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-replication</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-cluster-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

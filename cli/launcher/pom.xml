@@ -86,6 +86,26 @@
       </dependencies>
     </profile>
     <profile>
+      <id>replication</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-replication</artifactId>
+          <version>${tarn.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>cluster-demo</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-cluster-demo</artifactId>
+          <version>${tarn.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>remote-shell</id>
       <dependencies>
         <dependency>

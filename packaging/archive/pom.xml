@@ -30,6 +30,14 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-replication</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-cluster-demo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-snapshots</artifactId>
     </dependency>
     <dependency>

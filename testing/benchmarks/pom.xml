@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-cluster-demo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-snapshots</artifactId>
       <scope>runtime</scope>
     </dependency>

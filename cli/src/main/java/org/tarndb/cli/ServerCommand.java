@@ -1,5 +1,9 @@
 package org.tarndb.cli;
 
+import java.time.Instant;
+import org.tarndb.cli.support.Commands;
+import picocli.CommandLine.Mixin;
+import java.time.temporal.ChronoUnit;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -61,6 +65,8 @@ final class ServerCommand extends BaseCommand {
     @Nullable
     String allowedLocations;
 
+@Mixin NodeOptions node = new NodeOptions();
+
     @Override
     public Integer call() throws SQLException, InterruptedException {
         require(port >= 0 && port <= 0xFFFF, "--port must be between 0 and 65535");
@@ -77,19 +83,29 @@ final class ServerCommand extends BaseCommand {
                     .println(
                             "Listening on postgresql://tarn@%s:%s/tarn",
                             address.contains(":") ? "[" + address + "]" : address, show(statement, "port"));
-            while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                if (!connection.isValid(0)) {
-                    break;
-                }
-            }
+            watch(connection, stop);
         }
         // Unless a signal arrived, a client has run SHUTDOWN and still waits for the reply.
         console().println("%s", stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) ? "Stopped." : "Stopped by SHUTDOWN.");
         return ExitCode.OK;
     }
 
-    private DatabaseUrl url() {
-        return DatabaseUrl.of(database)
+    /** Waits for a signal or SHUTDOWN. Reports a node's role meanwhile, because nobody can log in to ask until it has joined. */
+private void watch(Connection connection, CountDownLatch stop) throws InterruptedException, SQLException {
+boolean replicated = url().has("node");
+String reported = "";
+while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && connection.isValid(0)) {
+String role = replicated ? describeRole(connection) : "";
+if (!role.isEmpty() && !role.equals(reported)) { console().println("%s %s", Instant.now().truncatedTo(ChronoUnit.MILLIS), role); reported = role; }
+}}
+
+private static String describeRole(Connection connection) throws SQLException {
+try { return NodeRow.readAll(connection).get(0).describe(); }
+catch (SQLException e) { return connection.isValid(0) ? "Could not read the role: " + Commands.describe(e) : ""; }
+}
+
+private DatabaseUrl url() {
+        return node.applyTo(DatabaseUrl.of(database))
                 .withDefault("listen", host + ":" + port)
                 .withDefault("keep_open", false)
                 .withDefault("tls_certificate", certificate)

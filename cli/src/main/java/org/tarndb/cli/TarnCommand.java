@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
         description = "Tools for the Tarn database.",
         subcommands = {
             ShellCommand.class,
-            ServerCommand.class,
+            ServerCommand.class, ClusterCommand.class,
             DumpCommand.class,
             BackupCommand.class,
             CheckCommand.class,

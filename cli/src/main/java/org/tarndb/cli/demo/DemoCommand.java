@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
             "Build four indexes online while other threads write to the table.",
             "Reports write latency and verifies that no write was lost.%n"
         },
-        footer = "%nSee also: tarn demo snapshots --help")
+        footer = "%nSee also: tarn demo cluster --help, tarn demo snapshots --help")
 public final class DemoCommand extends BaseCommand {
     private static final String MEMORY_PREFIX = "jdbc:tarn:mem:";
 

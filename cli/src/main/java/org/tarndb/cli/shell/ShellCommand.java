@@ -102,11 +102,7 @@ public final class ShellCommand extends BaseCommand {
         if (!database.matches("(jdbc:)?postgres(ql)?://.*")) {
             return new EmbeddedDriver(DatabaseUrl.of(database).allowing("*"));
         }
-        return ServiceLoader.load(ShellDriver.Provider.class)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "connecting to a server requires org.tarndb:tarn-remote-shell on the class path"))
-                .forAddress(database);
+        return ShellDriver.remote(database);
     }
 
     /** Exits if there is no statement to cancel, because the main thread may be blocked on standard input. */

@@ -1,5 +1,6 @@
 package org.tarndb.cli.shell;
 
+import java.util.ServiceLoader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
@@ -21,7 +22,10 @@ public interface ShellDriver {
         void run(Statement statement) throws SQLException, IOException;
     }
 
-    Connection connect() throws SQLException;
+    /** Returns the driver for a {@code postgresql://} address. */
+static ShellDriver remote(String address) { return ServiceLoader.load(Provider.class).findFirst().orElseThrow(() -> new IllegalArgumentException("connecting to a server requires org.tarndb:tarn-remote-shell on the class path")).forAddress(address); }
+
+Connection connect() throws SQLException;
 
     /** Describes the database in the greeting. */
     String describe(Connection connection) throws SQLException;

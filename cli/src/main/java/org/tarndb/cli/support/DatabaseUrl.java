@@ -36,10 +36,9 @@ public record DatabaseUrl(String url) {
 
     /** Returns a URL with a property set, unless the value is null or the URL already has that property. */
     public DatabaseUrl withDefault(String property, @Nullable Object value) {
-        String prefix = ";" + property + "=";
-        boolean isSet = url.toLowerCase(Locale.ROOT).replace(" ", "").contains(prefix);
-        return isSet || value == null ? this : new DatabaseUrl(url + prefix + value);
-    }
+        return has(property) || value == null ? this : new DatabaseUrl(url + ";" + property + "=" + value); }
+
+public boolean has(String property) { return url.toLowerCase(Locale.ROOT).replace(" ", "").contains(";" + property + "="); }
 
     public boolean isInMemory() {
         return url.startsWith(PREFIX + IN_MEMORY);

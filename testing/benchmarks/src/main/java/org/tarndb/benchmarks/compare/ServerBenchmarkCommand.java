@@ -1,7 +1,5 @@
 package org.tarndb.benchmarks.compare;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,26 +13,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.HdrHistogram.Histogram;
+import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
 import org.tarndb.cli.TarnCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.tarndb.benchmarks.compare.PostgresPrograms.finish;
 
 /** The {@code tarn bench server} command. Both servers use loopback TCP and sync every commit. */
 @Command(name = "server", description = "Run pgbench against Tarn's server and PostgreSQL.")
 public final class ServerBenchmarkCommand extends BaseCommand {
-    private static final String PASSWORD = UUID.randomUUID().toString();
     private static final Pattern THROUGHPUT = Pattern.compile("tps = ([\\d.]+)");
     private static final String NO_FAILURES = "number of failed transactions: 0 ";
 
-    @Option(
-            names = "--programs",
-            paramLabel = "DIRECTORY",
-            description = "PostgreSQL's programs (default: those of testing/install-programs).")
-    Path programs = Path.of(
-            System.getenv().getOrDefault("TARN_PROGRAMS", System.getProperty("user.home") + "/.cache/tarn/programs"),
-            "bin");
+    @Mixin PostgresPrograms postgres = new PostgresPrograms();
 
     @Option(names = "--scale", paramLabel = "N", description = "Accounts in units of 100,000 (default: 10).")
     int scale = 10;
@@ -54,49 +49,41 @@ public final class ServerBenchmarkCommand extends BaseCommand {
             description = "Clients in the final run, with a 256 MB heap (default: 500).")
     int connections = 500;
 
-    /** A server process and its libpq address. */
-    private record RunningServer(Process process, String address) implements AutoCloseable {
-        @Override
-        public void close() {
-            process.destroy();
-            process.onExit().join();
-        }
-    }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(
-                Files.isExecutable(programs.resolve("pgbench")),
+                postgres.areInstalled(),
                 "pgbench not found; run testing/install-programs or set --programs");
         require(scale > 0 && seconds > 0 && connections > 0, "--scale, --seconds and --connections must be positive");
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            try (RunningServer server = startPostgres(directory.path().resolve("postgres"))) {
-                measure("PostgreSQL", server.address);
+            try (RunningServer server = postgres.startPrimary(directory.path().resolve("postgres"))) {
+                measure("PostgreSQL", server.address());
             }
             try (RunningServer server = startTarn(directory.path().resolve("tarn"), heap)) {
-                measure("Tarn", server.address);
+                measure("Tarn", server.address());
             }
             try (RunningServer server = startTarn(directory.path().resolve("small"), "256m")) {
-                finish(start("pgbench", "-iq", server.address));
+                finish(postgres.start("pgbench", "-iq", server.address()));
                 console()
                         .println(
                                 "Tarn, 256 MB heap, %d clients, simple-update: %,.0f transactions/s",
                                 connections,
-                                finishPgbench(start(
+                                finishPgbench(postgres.start(
                                         "pgbench",
                                         "-n",
                                         "-Mprepared",
                                         "-bsimple-update",
                                         "-c" + connections,
                                         "-t20",
-                                        server.address)));
+                                        server.address())));
             }
         }
         return 0;
     }
 
     private void measure(String name, String address) throws IOException, InterruptedException {
-        finish(start("pgbench", "-iq", "-s" + scale, address));
+        finish(postgres.start("pgbench", "-iq", "-s" + scale, address));
         console().println("%s", name);
         for (String script : List.of("select-only", "tpcb-like")) {
             throughput(address, script, 1, Math.max(1, warmupSeconds));
@@ -113,20 +100,20 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     private double throughput(String address, String script, int clients, int durationSeconds)
             throws IOException, InterruptedException {
         return finishPgbench(
-                start("pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + durationSeconds, address));
+                postgres.start("pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + durationSeconds, address));
     }
 
     /** Measures latency from each transaction's scheduled start, so that a stall counts for every transaction it delays. */
     private void measureBuild(String address) throws IOException, InterruptedException {
         try (TemporaryDirectory logs = TemporaryDirectory.create()) {
             Path prefix = logs.path().resolve("log");
-            Process writers = start(
+            Process writers = postgres.start(
                     "pgbench", "-n", "-Mprepared", "-c4", "-R500", "-T3600", "-l", "--log-prefix=" + prefix, address);
             try {
                 writers.waitFor(1, TimeUnit.SECONDS);
                 long fromMicros = System.currentTimeMillis() * 1000;
                 // In Tarn, CONCURRENTLY is a synonym for ONLINE.
-                finish(start(
+                finish(postgres.start(
                         "psql",
                         "-Xc",
                         "CREATE UNIQUE INDEX CONCURRENTLY balances ON pgbench_accounts (abalance, aid)",
@@ -134,7 +121,7 @@ public final class ServerBenchmarkCommand extends BaseCommand {
                 long toMicros = System.currentTimeMillis() * 1000;
                 writers.waitFor(1, TimeUnit.SECONDS);
                 // This signal is how pgbench's own timer ends a run.
-                finish(start(List.of("sh", "-c", "kill -ALRM " + writers.pid())));
+                finish(PostgresPrograms.start(List.of("sh", "-c", "kill -ALRM " + writers.pid())));
                 finishPgbench(writers);
                 reportLatency(Path.of(prefix + "." + writers.pid()), fromMicros, toMicros);
             } finally {
@@ -163,7 +150,7 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     }
 
     private static RunningServer startTarn(Path directory, String maxHeap) throws IOException {
-        Process process = start(List.of(
+        Process process = PostgresPrograms.start(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + maxHeap,
                 "-XX:+ExitOnOutOfMemoryError",
@@ -173,70 +160,8 @@ public final class ServerBenchmarkCommand extends BaseCommand {
                 "server",
                 directory.toString(),
                 "--port=0"));
-        String line = awaitLine(process, "postgresql://");
+        String line = PostgresPrograms.awaitLine(process, "postgresql://");
         return new RunningServer(process, line.substring(line.indexOf("postgresql://")));
-    }
-
-    private RunningServer startPostgres(Path directory) throws IOException, InterruptedException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
-        Path password = Files.writeString(directory.resolveSibling("password"), PASSWORD);
-        finish(start(
-                "initdb",
-                "-Upostgres",
-                "-Ascram-sha-256",
-                "--pwfile=" + password,
-                "-EUTF8",
-                "--no-locale",
-                "--no-sync",
-                directory.toString()));
-        Process process = start(
-                "postgres",
-                "-D" + directory,
-                "-p" + port,
-                "-h127.0.0.1",
-                "--unix_socket_directories=",
-                "--dynamic_shared_memory_type=mmap",
-                "--shared_buffers=512MB");
-        awaitLine(process, "ready to accept connections");
-        return new RunningServer(process, "postgresql://postgres@127.0.0.1:" + port + "/postgres");
-    }
-
-    private static String awaitLine(Process process, String text) throws IOException {
-        StringBuilder output = new StringBuilder();
-        for (String line;
-                (line = process.inputReader().readLine()) != null;
-                output.append('\n').append(line)) {
-            if (line.contains(text)) {
-                return line;
-            }
-        }
-        throw new IOException("the server did not start:" + output);
-    }
-
-    private Process start(String program, String... arguments) throws IOException {
-        // PostgreSQL does not run as root. In a new user namespace, the process is unprivileged.
-        List<String> command = new ArrayList<>(
-                "root".equals(System.getProperty("user.name")) ? List.of("unshare", "--user") : List.of());
-        command.add(programs.resolve(program).toString());
-        command.addAll(List.of(arguments));
-        return start(command);
-    }
-
-    private static Process start(List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().putAll(Map.of("TARN_PASSWORD", PASSWORD, "PGPASSWORD", PASSWORD));
-        return builder.start();
-    }
-
-    private static String finish(Process process) throws IOException, InterruptedException {
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(output);
-        }
-        return output;
     }
 
     private static double finishPgbench(Process process) throws IOException, InterruptedException {

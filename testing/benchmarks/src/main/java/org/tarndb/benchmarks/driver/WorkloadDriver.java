@@ -1,5 +1,6 @@
 package org.tarndb.benchmarks.driver;
 
+import org.tarndb.benchmarks.compare.ReplicationCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 /** The {@code tarn bench} command, which runs the demo's workload on several databases in turn. */
 @Command(
         name = "tarn bench",
-        subcommands = {CompareCommand.class, ScaleCommand.class, ServerBenchmarkCommand.class, SpringBootCommand.class},
+        subcommands = {CompareCommand.class, ReplicationCommand.class, ScaleCommand.class, ServerBenchmarkCommand.class, SpringBootCommand.class},
         description = "Measure write latency during an index build, a checkpoint or a publication.%n")
 public final class WorkloadDriver extends BaseCommand {
     enum Operation {
