@@ -1,22 +1,22 @@
 package org.tarndb.cli;
 
-import java.time.Instant;
-import org.tarndb.cli.support.Commands;
-import picocli.CommandLine.Mixin;
-import java.time.temporal.ChronoUnit;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -65,7 +65,8 @@ final class ServerCommand extends BaseCommand {
     @Nullable
     String allowedLocations;
 
-@Mixin NodeOptions node = new NodeOptions();
+    @Mixin
+    NodeOptions node = new NodeOptions();
 
     @Override
     public Integer call() throws SQLException, InterruptedException {
@@ -91,20 +92,27 @@ final class ServerCommand extends BaseCommand {
     }
 
     /** Waits for a signal or SHUTDOWN. Reports a node's role meanwhile, because nobody can log in to ask until it has joined. */
-private void watch(Connection connection, CountDownLatch stop) throws InterruptedException, SQLException {
-boolean replicated = url().has("node");
-String reported = "";
-while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && connection.isValid(0)) {
-String role = replicated ? describeRole(connection) : "";
-if (!role.isEmpty() && !role.equals(reported)) { console().println("%s %s", Instant.now().truncatedTo(ChronoUnit.MILLIS), role); reported = role; }
-}}
+    private void watch(Connection connection, CountDownLatch stop) throws InterruptedException, SQLException {
+        boolean replicated = url().has("node");
+        String reported = "";
+        while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && connection.isValid(0)) {
+            String role = replicated ? describeRole(connection) : "";
+            if (!role.isEmpty() && !role.equals(reported)) {
+                console().println("%s %s", Instant.now().truncatedTo(ChronoUnit.MILLIS), role);
+                reported = role;
+            }
+        }
+    }
 
-private static String describeRole(Connection connection) throws SQLException {
-try { return NodeRow.readAll(connection).get(0).describe(); }
-catch (SQLException e) { return connection.isValid(0) ? "Could not read the role: " + Commands.describe(e) : ""; }
-}
+    private static String describeRole(Connection connection) throws SQLException {
+        try {
+            return NodeRow.readAll(connection).get(0).describe();
+        } catch (SQLException e) {
+            return connection.isValid(0) ? "Could not read the role: " + Commands.describe(e) : "";
+        }
+    }
 
-private DatabaseUrl url() {
+    private DatabaseUrl url() {
         return node.applyTo(DatabaseUrl.of(database))
                 .withDefault("listen", host + ":" + port)
                 .withDefault("keep_open", false)

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
         description = "Tools for the Tarn database.",
         subcommands = {
             ShellCommand.class,
-            ServerCommand.class, ClusterCommand.class,
+            ServerCommand.class,
+            ClusterCommand.class,
             DumpCommand.class,
             BackupCommand.class,
             CheckCommand.class,

@@ -34,7 +34,19 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shell", "dump", "backup", "demo", "demo snapshots", "demo cluster", "cluster", "check", "classpath", "bench"})
+    @ValueSource(
+            strings = {
+                "shell",
+                "dump",
+                "backup",
+                "demo",
+                "demo snapshots",
+                "demo cluster",
+                "cluster",
+                "check",
+                "classpath",
+                "bench"
+            })
     void helpListsCommand(String command) throws Exception {
         assertRun(0, "\n  " + command);
         assertRun(0, "\n  " + command, "help");

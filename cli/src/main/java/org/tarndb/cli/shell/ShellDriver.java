@@ -1,12 +1,12 @@
 package org.tarndb.cli.shell;
 
-import java.util.ServiceLoader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ServiceLoader;
 import org.tarndb.cli.shell.output.Progress;
 
 /** The operations of the shell that standard JDBC lacks, for one embedded or remote database. */
@@ -23,9 +23,15 @@ public interface ShellDriver {
     }
 
     /** Returns the driver for a {@code postgresql://} address. */
-static ShellDriver remote(String address) { return ServiceLoader.load(Provider.class).findFirst().orElseThrow(() -> new IllegalArgumentException("connecting to a server requires org.tarndb:tarn-remote-shell on the class path")).forAddress(address); }
+    static ShellDriver remote(String address) {
+        return ServiceLoader.load(Provider.class)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "connecting to a server requires org.tarndb:tarn-remote-shell on the class path"))
+                .forAddress(address);
+    }
 
-Connection connect() throws SQLException;
+    Connection connect() throws SQLException;
 
     /** Describes the database in the greeting. */
     String describe(Connection connection) throws SQLException;

@@ -36,9 +36,12 @@ public record DatabaseUrl(String url) {
 
     /** Returns a URL with a property set, unless the value is null or the URL already has that property. */
     public DatabaseUrl withDefault(String property, @Nullable Object value) {
-        return has(property) || value == null ? this : new DatabaseUrl(url + ";" + property + "=" + value); }
+        return has(property) || value == null ? this : new DatabaseUrl(url + ";" + property + "=" + value);
+    }
 
-public boolean has(String property) { return url.toLowerCase(Locale.ROOT).replace(" ", "").contains(";" + property + "="); }
+    public boolean has(String property) {
+        return url.toLowerCase(Locale.ROOT).replace(" ", "").contains(";" + property + "=");
+    }
 
     public boolean isInMemory() {
         return url.startsWith(PREFIX + IN_MEMORY);

@@ -115,6 +115,7 @@ final class RatisLog implements ReplicatedLog {
             } else {
                 if (replica().position() == null) {
                     bootstrap.joinOrFound();
+                    setProblem("");
                 }
                 startNode();
             }

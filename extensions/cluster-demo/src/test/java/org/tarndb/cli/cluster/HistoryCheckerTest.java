@@ -1,20 +1,22 @@
 package org.tarndb.cli.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.ArrayList;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /**
  * Checks histories with known anomalies, named as in A. Adya, "Weak Consistency" (1999). {@code x+1} appends and {@code x=12} reads
  * the list [1, 2]. Commas separate concurrent transactions, and semicolons consecutive ones.
  */
 class HistoryCheckerTest {
-@ParameterizedTest(name = "{0}")
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
             serial                  | x+1 x=1; x=1 x+2 y+3; x=12 y=3   | x=12 y=3  | []
             concurrent old read     | x+1, x=                          | x=1       | []
             unknown outcomes        | UNKNOWN x+1, UNKNOWN x+2; x=     | x=2       | []
@@ -38,26 +40,29 @@ class HistoryCheckerTest {
             G2 write skew           | z+3; x= y+1, UNKNOWN z=3 y= x+2  | x=2 y=1 z=3 | [DEPENDENCY_CYCLE]
             long fork               | x+1, y+2, x=1 y=, x= y=2         | x=1 y=2   | [DEPENDENCY_CYCLE]
             """)
-void classifiesHistory(String name, String transactions, String finalLists, String expected) {
-List<Attempt> history = new ArrayList<>();
-for (String concurrent : transactions.split("; ", -1)) {
-long time = 2L * history.size();
-Stream.of(concurrent.split(", ", -1)).forEach(text -> history.add(parse(text, time)));
-}
-Map<Integer, List<Long>> lists = parse(finalLists, 0).steps(Attempt.Read.class).stream().collect(Collectors.toMap(Attempt.Read::key, Attempt.Read::values));
-assertEquals(expected, HistoryChecker.check(history, lists).keySet().toString(), name);
-}
+    void classifiesHistory(String name, String transactions, String finalLists, String expected) {
+        List<Attempt> history = new ArrayList<>();
+        for (String concurrent : transactions.split("; ", -1)) {
+            long time = 2L * history.size();
+            Stream.of(concurrent.split(", ", -1)).forEach(text -> history.add(parse(text, time)));
+        }
+        Map<Integer, List<Long>> lists = parse(finalLists, 0).steps(Attempt.Read.class).stream()
+                .collect(Collectors.toMap(Attempt.Read::key, Attempt.Read::values));
+        assertEquals(expected, HistoryChecker.check(history, lists).keySet().toString(), name);
+    }
 
-private static Attempt parse(String text, long time) {
-Attempt.Outcome outcome = Attempt.Outcome.COMMITTED;
-List<Attempt.Step> steps = new ArrayList<>();
-for (String word : text.split(" ", -1)) {
-List<Long> values = word.chars().skip(2).mapToObj(digit -> (long) digit - '0').toList();
-switch (word.charAt(1)) {
-case '+' -> steps.add(new Attempt.Append(word.charAt(0), values.get(0)));
-case '=' -> steps.add(new Attempt.Read(word.charAt(0), values));
-default -> outcome = Attempt.Outcome.valueOf(word);
-}}
-return new Attempt(text, time, time + 1, outcome, steps);
-}
+    private static Attempt parse(String text, long time) {
+        Attempt.Outcome outcome = Attempt.Outcome.COMMITTED;
+        List<Attempt.Step> steps = new ArrayList<>();
+        for (String word : text.split(" ", -1)) {
+            List<Long> values =
+                    word.chars().skip(2).mapToObj(digit -> (long) digit - '0').toList();
+            switch (word.charAt(1)) {
+                case '+' -> steps.add(new Attempt.Append(word.charAt(0), values.get(0)));
+                case '=' -> steps.add(new Attempt.Read(word.charAt(0), values));
+                default -> outcome = Attempt.Outcome.valueOf(word);
+            }
+        }
+        return new Attempt(text, time, time + 1, outcome, steps);
+    }
 }

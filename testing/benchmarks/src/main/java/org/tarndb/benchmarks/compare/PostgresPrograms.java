@@ -1,56 +1,91 @@
 package org.tarndb.benchmarks.compare;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.ArrayList;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import org.tarndb.cli.cluster.Endpoint;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.tarndb.cli.cluster.LocalCluster;
-import java.util.Map;
-import picocli.CommandLine.Option;
-import java.nio.file.Path;
 import java.sql.SQLException;
-import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.tarndb.cli.cluster.Endpoint;
+import org.tarndb.cli.cluster.LocalCluster;
+import picocli.CommandLine.Option;
+
 /** The option that locates PostgreSQL's programs, and the means to run them. */
 final class PostgresPrograms {
-private static final String PASSWORD = UUID.randomUUID().toString();
+    private static final String PASSWORD = UUID.randomUUID().toString();
 
-@Option(names = "--programs", paramLabel = "DIRECTORY", description = "PostgreSQL's programs (default: those of testing/install-programs).")
-Path programs = Path.of(System.getenv().getOrDefault("TARN_PROGRAMS", System.getProperty("user.home") + "/.cache/tarn/programs"), "bin");
+    @Option(
+            names = "--programs",
+            paramLabel = "DIRECTORY",
+            description = "PostgreSQL's programs (default: those of testing/install-programs).")
+    Path programs = Path.of(
+            System.getenv().getOrDefault("TARN_PROGRAMS", System.getProperty("user.home") + "/.cache/tarn/programs"),
+            "bin");
 
-/** A server process and its libpq address. */
-record RunningServer(Process process, String address) implements Endpoint, AutoCloseable {
-@Override public Connection connect() throws SQLException {
-String user = URI.create(address).getUserInfo();
-return DriverManager.getConnection("jdbc:" + address.replace(user + "@", ""), user, PASSWORD);
-}
+    /** A server process and its libpq address. */
+    record RunningServer(Process process, String address) implements Endpoint, AutoCloseable {
+        @Override
+        public Connection connect() throws SQLException {
+            String user = URI.create(address).getUserInfo();
+            return DriverManager.getConnection("jdbc:" + address.replace(user + "@", ""), user, PASSWORD);
+        }
 
-@Override public void close() { process.destroy(); process.onExit().join(); }
-}
+        @Override
+        public void close() {
+            process.destroy();
+            process.onExit().join();
+        }
+    }
 
-boolean areInstalled() { return Files.isExecutable(programs.resolve("pgbench")); }
+    boolean areInstalled() {
+        return Files.isExecutable(programs.resolve("pgbench"));
+    }
 
-RunningServer startPrimary(Path directory) throws IOException, InterruptedException {
-Path password = Files.writeString(directory.resolveSibling("password"), PASSWORD);
-finish(start("initdb", "-Upostgres", "-Ascram-sha-256", "--pwfile=" + password, "-EUTF8", "--no-locale", "--no-sync", directory.toString()));
-return startServer(directory);
-}
+    RunningServer startPrimary(Path directory) throws IOException, InterruptedException {
+        Path password = Files.writeString(directory.resolveSibling("password"), PASSWORD);
+        finish(start(
+                "initdb",
+                "-Upostgres",
+                "-Ascram-sha-256",
+                "--pwfile=" + password,
+                "-EUTF8",
+                "--no-locale",
+                "--no-sync",
+                directory.toString()));
+        return startServer(directory);
+    }
 
-RunningServer startStandby(Path directory, RunningServer primary) throws IOException, InterruptedException {
-finish(start("pg_basebackup", "-D" + directory, "-d" + primary.address, "--write-recovery-conf", "--checkpoint=fast", "--no-sync"));
-return startServer(directory);
-}
+    RunningServer startStandby(Path directory, RunningServer primary) throws IOException, InterruptedException {
+        finish(start(
+                "pg_basebackup",
+                "-D" + directory,
+                "-d" + primary.address,
+                "--write-recovery-conf",
+                "--checkpoint=fast",
+                "--no-sync"));
+        return startServer(directory);
+    }
 
-private RunningServer startServer(Path directory) throws IOException {
-int port = LocalCluster.freePort();
-Process process = start("postgres", "-D" + directory, "-p" + port, "-h127.0.0.1", "--unix_socket_directories=", "--dynamic_shared_memory_type=mmap", "--shared_buffers=512MB");
-awaitLine(process, "ready to accept");
-return new RunningServer(process, "postgresql://postgres@127.0.0.1:" + port + "/postgres");
-}
+    private RunningServer startServer(Path directory) throws IOException {
+        int port = LocalCluster.freePort();
+        Process process = start(
+                "postgres",
+                "-D" + directory,
+                "-p" + port,
+                "-h127.0.0.1",
+                "--unix_socket_directories=",
+                "--dynamic_shared_memory_type=mmap",
+                "--shared_buffers=512MB");
+        awaitLine(process, "ready to accept");
+        return new RunningServer(process, "postgresql://postgres@127.0.0.1:" + port + "/postgres");
+    }
 
     static String awaitLine(Process process, String text) throws IOException {
         StringBuilder output = new StringBuilder();
@@ -86,6 +121,4 @@ return new RunningServer(process, "postgresql://postgres@127.0.0.1:" + port + "/
         }
         return output;
     }
-
-
 }

@@ -1,14 +1,11 @@
 package org.tarndb.benchmarks.compare;
 
+import static org.tarndb.benchmarks.compare.PostgresPrograms.finish;
+
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,8 +17,6 @@ import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.tarndb.benchmarks.compare.PostgresPrograms.finish;
 
 /** The {@code tarn bench server} command. Both servers use loopback TCP and sync every commit. */
 @Command(name = "server", description = "Run pgbench against Tarn's server and PostgreSQL.")
@@ -29,7 +24,8 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     private static final Pattern THROUGHPUT = Pattern.compile("tps = ([\\d.]+)");
     private static final String NO_FAILURES = "number of failed transactions: 0 ";
 
-    @Mixin PostgresPrograms postgres = new PostgresPrograms();
+    @Mixin
+    PostgresPrograms postgres = new PostgresPrograms();
 
     @Option(names = "--scale", paramLabel = "N", description = "Accounts in units of 100,000 (default: 10).")
     int scale = 10;
@@ -49,12 +45,9 @@ public final class ServerBenchmarkCommand extends BaseCommand {
             description = "Clients in the final run, with a 256 MB heap (default: 500).")
     int connections = 500;
 
-
     @Override
     public Integer call() throws IOException, InterruptedException {
-        require(
-                postgres.areInstalled(),
-                "pgbench not found; run testing/install-programs or set --programs");
+        require(postgres.areInstalled(), "pgbench not found; run testing/install-programs or set --programs");
         require(scale > 0 && seconds > 0 && connections > 0, "--scale, --seconds and --connections must be positive");
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
             try (RunningServer server = postgres.startPrimary(directory.path().resolve("postgres"))) {
@@ -99,8 +92,8 @@ public final class ServerBenchmarkCommand extends BaseCommand {
 
     private double throughput(String address, String script, int clients, int durationSeconds)
             throws IOException, InterruptedException {
-        return finishPgbench(
-                postgres.start("pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + durationSeconds, address));
+        return finishPgbench(postgres.start(
+                "pgbench", "-n", "-Mprepared", "-b" + script, "-c" + clients, "-T" + durationSeconds, address));
     }
 
     /** Measures latency from each transaction's scheduled start, so that a stall counts for every transaction it delays. */

@@ -1,6 +1,5 @@
 package org.tarndb.benchmarks.driver;
 
-import org.tarndb.benchmarks.compare.ReplicationCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.CompareCommand;
 import org.tarndb.benchmarks.compare.Engine;
+import org.tarndb.benchmarks.compare.ReplicationCommand;
 import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
 import org.tarndb.benchmarks.compare.SpringBootCommand;
@@ -31,7 +31,13 @@ import picocli.CommandLine.Option;
 /** The {@code tarn bench} command, which runs the demo's workload on several databases in turn. */
 @Command(
         name = "tarn bench",
-        subcommands = {CompareCommand.class, ReplicationCommand.class, ScaleCommand.class, ServerBenchmarkCommand.class, SpringBootCommand.class},
+        subcommands = {
+            CompareCommand.class,
+            ReplicationCommand.class,
+            ScaleCommand.class,
+            ServerBenchmarkCommand.class,
+            SpringBootCommand.class
+        },
         description = "Measure write latency during an index build, a checkpoint or a publication.%n")
 public final class WorkloadDriver extends BaseCommand {
     enum Operation {
