@@ -54,16 +54,19 @@ class AlterTableModelTest {
     private static final class Run {
         private final Random random;
         private SimulatedFileSystem files = new SimulatedFileSystem();
-        private TestDatabase db = open();
+        private final TestStorage storage;
+        private TestDatabase db;
         private Model model = new Model(new ArrayList<>(List.of("B")), new TreeMap<>());
         private int lastColumn;
 
         Run(long seed) {
             random = new Random(seed);
+            storage = TestStorage.forSeed(seed);
+            db = open();
         }
 
         private TestDatabase open() {
-            return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
+            return TestDatabase.onFiles(1, files, storage.options(), BuildOptions.DEFAULT, name -> false);
         }
 
         private void perform(String name, Runnable action) {

@@ -276,11 +276,7 @@ class AlterTableTest {
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         TableDef old = db.table();
         IndexBuild build = db.startBuild("I", true);
-        ManualBuild steps = new ManualBuild(
-                db.database.pipeline(),
-                new TableName("public", "I"),
-                BuildOptions.DEFAULT.withStepRows(2),
-                db.scheduler);
+        ManualBuild steps = new ManualBuild(db, new TableName("public", "I"), BuildOptions.DEFAULT.withStepRows(2));
         for (int i = 0; i < stepsBefore; i++) {
             steps.step();
             db.scheduler.runUntilIdle();

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
@@ -48,6 +49,9 @@ final class BuildFixture implements AutoCloseable {
     final TestDatabase db;
     private final ManualBuild manualBuild;
     private final List<Snapshot> snapshots = new ArrayList<>();
+    /** Keeps the runs of the snapshots. */
+    private final Pin pin;
+
     private int actors;
     private @Nullable Call<IndexBuild> build;
 
@@ -58,8 +62,9 @@ final class BuildFixture implements AutoCloseable {
 
     BuildFixture(BuildOptions options, long... pairs) {
         db = new TestDatabase(1, options);
+        pin = db.database.stores().pin();
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
-        manualBuild = new ManualBuild(db.database.pipeline(), INDEX, options, db.scheduler);
+        manualBuild = new ManualBuild(db, INDEX, options);
         if (pairs.length > 0) {
             db.load(pairs);
         }
@@ -364,6 +369,7 @@ final class BuildFixture implements AutoCloseable {
     public void close() {
         confirmAll();
         db.checkNoLeaks();
+        pin.close();
         db.close();
     }
 }

@@ -156,7 +156,7 @@ class BuildMixedWorkloadTest {
             db = TestDatabase.withBackups(
                     seed,
                     files,
-                    DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1)),
+                    TestStorage.forSeed(seed).options().withLockTimeout(Duration.ofDays(1)),
                     BuildOptions.DEFAULT.withStepRows(2));
             db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
             for (int i = 0; i < WRITERS; i++) {

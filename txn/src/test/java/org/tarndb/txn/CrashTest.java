@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.TableDef;
@@ -32,7 +33,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
  * Unfinished builds must resume and complete.
  */
 class CrashTest {
-    private static final int CRASH_SEEDS = 2 * Integer.getInteger("tarn.test.budget", 1);
+    private static final int CRASH_SEEDS = Integer.getInteger("tarn.test.budget", 1);
     private static final BuildOptions BUILD_OPTIONS = BuildOptions.DEFAULT.withStepRows(2);
 
     @FunctionalInterface
@@ -128,8 +129,10 @@ class CrashTest {
         }
     }
 
-    private static TestDatabase open(SimulatedFileSystem files) {
-        return TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BUILD_OPTIONS, name -> false);
+    private TestStorage storage = TestStorage.MEMORY;
+
+    private TestDatabase open(SimulatedFileSystem files) {
+        return TestDatabase.onFiles(1, files, storage.options(), BUILD_OPTIONS, name -> false);
     }
 
     /** Runs an action and returns its exception, or null if it succeeded. */
@@ -140,7 +143,7 @@ class CrashTest {
         return call.failure();
     }
 
-    private static SimulatedFileSystem newDatabase() {
+    private SimulatedFileSystem newDatabase() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         TestDatabase db = open(files);
         assertNull(perform(db, opened -> opened.database.close()));
@@ -148,8 +151,10 @@ class CrashTest {
         return files;
     }
 
-    @Test
-    void recoversFromPowerFailureAtEveryFileChange() {
+    @ParameterizedTest
+    @EnumSource(TestStorage.class)
+    void recoversFromPowerFailureAtEveryFileChange(TestStorage configuration) {
+        storage = configuration;
         SimulatedFileSystem empty = newDatabase();
         List<State> states = new ArrayList<>();
         SimulatedFileSystem files = empty.kill();
@@ -164,12 +169,12 @@ class CrashTest {
         assertTrue(changes > 60, "file modifications: " + changes);
         for (long cut = 0; cut < changes; cut++) {
             for (long crashSeed = 0; crashSeed < CRASH_SEEDS; crashSeed++) {
-                run(empty.kill(), cut, crashSeed, states);
+                run(empty.kill(), cut, cut + crashSeed, states);
             }
         }
     }
 
-    private static void run(SimulatedFileSystem files, long cut, long crashSeed, List<State> states) {
+    private void run(SimulatedFileSystem files, long cut, long crashSeed, List<State> states) {
         String name = "power cut at change " + cut + ", crash seed " + crashSeed;
         try {
             files.cutPowerAt(cut);
@@ -194,8 +199,7 @@ class CrashTest {
         }
     }
 
-    private static void check(
-            SimulatedFileSystem crashImage, List<State> states, int done, boolean nextMayBeCommitted) {
+    private void check(SimulatedFileSystem crashImage, List<State> states, int done, boolean nextMayBeCommitted) {
         TestDatabase db = open(crashImage);
         State state = State.of(db);
         State before = states.get(done);

@@ -13,7 +13,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -56,7 +58,11 @@ final class ForeignKeyFixture implements AutoCloseable {
     private int actors;
 
     ForeignKeyFixture(KeyOptions key) {
-        this(key, new TestDatabase(1, BuildOptions.DEFAULT), true);
+        this(key, DatabaseOptions.defaults());
+    }
+
+    ForeignKeyFixture(KeyOptions key, DatabaseOptions options) {
+        this(key, new TestDatabase(1, options, BuildOptions.DEFAULT), true);
     }
 
     /** Returns a fixture without the foreign key, creating the tables if they do not exist. */
@@ -78,13 +84,22 @@ final class ForeignKeyFixture implements AutoCloseable {
             transaction.execute(
                     "CREATE TABLE PARENT",
                     Cancellation.never(),
-                    statement -> statement.schema().createTable(parent()));
+                    statement -> statement
+                            .schema()
+                            .createTable(key.deferred && key.toUnique ? inMemory(parent()) : parent()));
             transaction.execute(
                     "CREATE TABLE CHILD",
                     Cancellation.never(),
-                    statement -> statement.schema().createTable(child(withKey)));
+                    statement -> statement
+                            .schema()
+                            .createTable(key.deferred && !key.toUnique ? inMemory(child(withKey)) : child(withKey)));
             transaction.commit();
         });
+    }
+
+    /** Mixes the engines if the default is LSM. */
+    private static TableSpec inMemory(TableSpec table) {
+        return table.withOptions(new TreeMap<>(Map.of(TableOption.ENGINE.name(), TableEngine.MEMORY.sqlName())));
     }
 
     private static ColumnDef column(String name, boolean nullable) {

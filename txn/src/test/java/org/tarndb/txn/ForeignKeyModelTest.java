@@ -47,7 +47,8 @@ class ForeignKeyModelTest {
         };
         ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(4)], actions[random.nextInt(4)], random.nextInt(3) == 0);
-        try (ForeignKeyFixture tables = new ForeignKeyFixture(key)) {
+        try (ForeignKeyFixture tables =
+                new ForeignKeyFixture(key, TestStorage.forSeed(seed).options())) {
             new Run(tables, random, "seed " + seed + ", " + key).run();
         }
     }

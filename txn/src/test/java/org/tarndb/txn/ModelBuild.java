@@ -37,7 +37,7 @@ final class ModelBuild {
     ModelBuild(TestDatabase db, ModelVersions model, BuildOptions options) {
         this.db = db;
         this.model = model;
-        this.manualBuild = new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, options, db.scheduler);
+        this.manualBuild = new ManualBuild(db, BuildFixture.INDEX, options);
     }
 
     /** Attaches to the build that recovery resumed, if any. */

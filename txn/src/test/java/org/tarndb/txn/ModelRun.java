@@ -93,7 +93,8 @@ final class ModelRun {
     private TestDatabase open() {
 
         // A small journal limit triggers automatic checkpoints.
-        DatabaseOptions options = DatabaseOptions.defaults()
+        DatabaseOptions options = TestStorage.forSeed(seed)
+                .options()
                 .withSync(policy)
                 .withLockTimeout(LOCK_TIMEOUT)
                 .withCheckpointJournalBytes(2_000);

@@ -27,6 +27,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.isolation.IsolationLevel;
 
@@ -64,7 +65,8 @@ class OnlineForeignKeyModelTest {
         };
         ForeignKeyFixture.KeyOptions key = new ForeignKeyFixture.KeyOptions(
                 random.nextBoolean(), actions[random.nextInt(5)], actions[random.nextInt(5)], random.nextInt(3) == 0);
-        try (OnlineForeignKeyFixture build = new OnlineForeignKeyFixture(key)) {
+        try (OnlineForeignKeyFixture build = new OnlineForeignKeyFixture(
+                key, new TestDatabase(1, TestStorage.forSeed(seed).options(), BuildOptions.DEFAULT))) {
             new Run(build, key, random, "seed " + seed + ", " + key).run();
         }
     }

@@ -74,7 +74,7 @@ class RecoveryTest {
     }
 
     private static ManualBuild manualBuild(TestDatabase db) {
-        return new ManualBuild(db.database.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler);
+        return new ManualBuild(db, BuildFixture.INDEX, ONE_ROW_STEPS);
     }
 
     private static IndexBuild runningBuild(TestDatabase db) {

@@ -22,7 +22,7 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -119,7 +119,9 @@ class SerializableModelTest {
         }
     }
 
-    private final Database database = Database.openInMemory("model", Env.system(), DatabaseOptions.defaults());
+    @SuppressWarnings("NullAway.Init")
+    private Database database;
+
     private final NavigableMap<Long, Row> committed = new TreeMap<>();
     /** The result of replaying the committed transactions serially. */
     private final NavigableMap<Long, Row> serial = new TreeMap<>();
@@ -144,6 +146,10 @@ class SerializableModelTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void commitsAreSerializableAndFailuresAreJustified(long seed) {
+        database = Database.openInMemory(
+                "model",
+                TestDatabase.withTemporaryDirectory(new SimulatedFileSystem()).env(seed),
+                TestStorage.forSeed(seed).options());
         random = new Random(seed);
         createTable();
         try {

@@ -70,13 +70,14 @@ public final class TestDatabase implements AutoCloseable {
     /** Creates a database with a controlled journal and a custom definition of table T. */
     public TestDatabase(long seed, DatabaseOptions options, BuildOptions buildOptions, TableSpec table) {
         scheduler = new DeterministicScheduler(seed);
-        database = Database.withJournal("test", env(FileSystem.local()), options, buildOptions, journal);
+        database = Database.withJournal(
+                "test", env(withTemporaryDirectory(new SimulatedFileSystem())), options, buildOptions, journal);
         createTable(table);
     }
 
     private TestDatabase(long seed, FileSystem files, DatabaseOptions options, BuildOptions buildOptions) {
         scheduler = new DeterministicScheduler(seed);
-        database = Database.withJournal("test", env(files), options, buildOptions, journal);
+        database = Database.withJournal("test", env(withTemporaryDirectory(files)), options, buildOptions, journal);
         createTable(table(INTEGER_B));
     }
 
@@ -164,6 +165,12 @@ public final class TestDatabase implements AutoCloseable {
             opened.createTable(table);
         }
         return opened;
+    }
+
+    /** Creates the directory in which an in-memory database keeps its runs. */
+    static <F extends FileSystem> F withTemporaryDirectory(F files) {
+        files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
+        return files;
     }
 
     private Env env(FileSystem files) {

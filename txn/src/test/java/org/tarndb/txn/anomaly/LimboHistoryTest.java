@@ -13,6 +13,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -52,7 +53,7 @@ class LimboHistoryTest {
             this.seed = seed;
             this.level = level;
             this.random = new Random(seed);
-            this.db = new TestDatabase(seed, BuildOptions.DEFAULT);
+            this.db = new TestDatabase(seed, TestStorage.forSeed(seed).options(), BuildOptions.DEFAULT);
             this.lists = new ListTable(db, LISTS);
         }
 

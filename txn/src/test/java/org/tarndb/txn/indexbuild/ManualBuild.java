@@ -7,9 +7,12 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.txn.TestDatabase;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.memory.MemoryAccount;
 
 /** A driver that runs a build's steps on the test thread. The build's own thread must be suspended meanwhile. */
 public final class ManualBuild {
@@ -25,16 +28,17 @@ public final class ManualBuild {
     }
 
     private final CommitPipeline pipeline;
+    private final SortSpace space;
     private final TableName name;
     private final BuildOptions options;
     private final DeterministicScheduler scheduler;
 
-    public ManualBuild(
-            CommitPipeline pipeline, TableName name, BuildOptions options, DeterministicScheduler scheduler) {
-        this.pipeline = pipeline;
+    public ManualBuild(TestDatabase db, TableName name, BuildOptions options) {
+        this.pipeline = db.pipeline();
+        this.space = new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE), db.database.stores());
         this.name = name;
         this.options = options;
-        this.scheduler = scheduler;
+        this.scheduler = db.scheduler;
     }
 
     public Outcome step() {
@@ -72,7 +76,7 @@ public final class ManualBuild {
                 return 0;
             }
         };
-        return new IndexBuilder(pipeline, index, progress, options, SortSpace.HEAP, scheduler, pacer);
+        return new IndexBuilder(pipeline, index, progress, options, space, scheduler, pacer);
     }
 
     private static Outcome toOutcome(StepOutcome outcome) {

@@ -33,7 +33,7 @@ final class BuildDriver {
         this.setup = setup;
         this.db = simulation.db();
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
-        manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, options, db.scheduler);
+        manualBuild = new ManualBuild(db, Simulation.INDEX, options);
         model = new ModelBuild(simulation.pipeline(), setup.kind(), setup.unique(), setup.stepRows());
     }
 

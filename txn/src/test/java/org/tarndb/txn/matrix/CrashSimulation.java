@@ -19,6 +19,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -82,7 +83,7 @@ final class CrashSimulation implements AutoCloseable {
     }
 
     private TestDatabase open() {
-        DatabaseOptions options = DatabaseOptions.defaults();
+        DatabaseOptions options = TestStorage.forSeed(seed).options();
         return TestDatabase.onYieldingFiles(seed, files, options, TWO_ROW_STEPS, HELD_THREADS, Simulation.TABLE);
     }
 
@@ -92,7 +93,7 @@ final class CrashSimulation implements AutoCloseable {
 
     /** Advances the build to the given stage. */
     void build(BuildStage stage) {
-        ManualBuild manualBuild = new ManualBuild(db.pipeline(), Simulation.INDEX, TWO_ROW_STEPS, db.scheduler);
+        ManualBuild manualBuild = new ManualBuild(db, Simulation.INDEX, TWO_ROW_STEPS);
         while (reached.compareTo(stage) < 0) {
             reached = BuildStage.values()[reached.ordinal() + 1];
             switch (reached) {

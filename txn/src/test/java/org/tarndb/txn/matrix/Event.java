@@ -11,6 +11,10 @@ record Event(String name, Consumer<Simulation> action) {
     /** A marker for the end of a step. Events between {@link #STEP_STARTED} and this marker run inside the step. */
     static final Event STEP_PREPARED = new Event("build prepares the step", simulation -> {});
 
+    static final Event DUMP = new Event(
+            "memtables are dumped", simulation -> simulation.db().database.dump());
+    static final Event COMPACT = new Event(
+            "runs are compacted", simulation -> simulation.db().database.compact());
     static final Event ACTIVATE = new Event(
             "build activates the index", simulation -> simulation.build().activate());
     static final Event BUILD_LOGGED = new Event(

@@ -1,16 +1,21 @@
 package org.tarndb.txn.matrix;
 
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.tarndb.txn.TestStorage;
 
 /**
  * A runner for a group of named schedules. Use {@code -Dtarn.test.schedule=REGEX} to select schedules by name, and
- * {@code -Dtarn.test.budget=2} or higher to run all interleavings instead of a sample.
+ * {@code -Dtarn.test.budget=2} or higher to run all interleavings on every engine instead of a sample.
  */
 final class ScheduleRunner {
     static final int BUDGET = Integer.getInteger("tarn.test.budget", 1);
     private static final Pattern NAME_FILTER = Pattern.compile(System.getProperty("tarn.test.schedule", ""));
+
+    private static final List<Event> MAINTENANCE =
+            List.of(Event.DUMP, Event.DUMP, Event.COMPACT, Event.DUMP, Event.COMPACT);
 
     private final String group;
     private int sampleOffset;
@@ -49,14 +54,32 @@ final class ScheduleRunner {
             return;
         }
 
-        try (Simulation simulation = new Simulation(setup)) {
+        int seed = fullName.hashCode();
+        for (TestStorage storage : BUDGET > 1 ? List.of(TestStorage.values()) : List.of(TestStorage.forSeed(seed))) {
+            List<Event> events = storage == TestStorage.MEMORY
+                    ? schedule
+                    : Interleaver.random(new Random(seed), List.of(schedule, MAINTENANCE));
+            run(setup, storage, events, fullName, beginWriters, finalCheck);
+        }
+    }
+
+    private static void run(
+            TableSetup setup,
+            TestStorage storage,
+            List<Event> schedule,
+            String fullName,
+            Consumer<Simulation> beginWriters,
+            Consumer<Simulation> finalCheck) {
+        try (Simulation simulation = new Simulation(setup, storage)) {
             beginWriters.accept(simulation);
             simulation.play(schedule);
             simulation.finish();
             finalCheck.accept(simulation);
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "replay with -Dtarn.test.schedule='" + Pattern.quote(fullName) + "$': " + e.getMessage(), e);
+                    storage + ", replay with -Dtarn.test.schedule='" + Pattern.quote(fullName) + "$': "
+                            + e.getMessage(),
+                    e);
         }
     }
 }

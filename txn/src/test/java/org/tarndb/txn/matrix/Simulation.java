@@ -15,9 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -31,6 +33,9 @@ final class Simulation implements AutoCloseable {
 
     private final TableSetup setup;
     private final TestDatabase db;
+    /** Keeps the runs of the checker's snapshots. */
+    private final Pin pin;
+
     private final ModelPipeline pipeline;
     private final ModelLocks locks = new ModelLocks();
     private final BuildDriver build;
@@ -41,11 +46,12 @@ final class Simulation implements AutoCloseable {
     private final List<String> trace = new ArrayList<>();
     private Deque<Event> events = new ArrayDeque<>();
 
-    Simulation(TableSetup setup) {
+    Simulation(TableSetup setup, TestStorage storage) {
         this.setup = setup;
 
         BuildOptions options = BuildOptions.DEFAULT.withStepRows(setup.stepRows());
-        db = new TestDatabase(1, OPTIONS, options, TABLE);
+        db = new TestDatabase(1, storage.applyTo(OPTIONS), options, TABLE);
+        pin = db.database.stores().pin();
         pipeline = new ModelPipeline(load());
         checker = new ConsistencyChecker(db, pipeline, setup);
         build = new BuildDriver(this, setup, options);
@@ -225,6 +231,7 @@ final class Simulation implements AutoCloseable {
 
     @Override
     public void close() {
+        pin.close();
         db.close();
     }
 }

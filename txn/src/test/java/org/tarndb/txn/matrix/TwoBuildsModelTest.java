@@ -28,6 +28,7 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.indexbuild.BuildPhase;
@@ -83,7 +84,7 @@ class TwoBuildsModelTest {
 
         Run(KeyKind first, KeyKind second, long seed) {
             random = new Random(first.ordinal() + 31L * (second.ordinal() + 31 * seed));
-            db = new TestDatabase(seed, OPTIONS, BUILD_OPTIONS, Simulation.TABLE);
+            db = new TestDatabase(seed, TestStorage.forSeed(seed).applyTo(OPTIONS), BUILD_OPTIONS, Simulation.TABLE);
             db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
             builds = List.of(new Build("I", first), new Build("J", second));
             for (int i = 0; i < WRITERS; i++) {
@@ -186,7 +187,7 @@ class TwoBuildsModelTest {
             Build(String name, KeyKind kind) {
                 this.name = new TableName("public", name);
                 this.kind = kind;
-                manualBuild = new ManualBuild(db.pipeline(), this.name, BUILD_OPTIONS, db.scheduler);
+                manualBuild = new ManualBuild(db, this.name, BUILD_OPTIONS);
             }
 
             private boolean isRegistered() {

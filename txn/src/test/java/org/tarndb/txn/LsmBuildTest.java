@@ -1,0 +1,234 @@
+package org.tarndb.txn;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
+
+/** Tests the durability and the memory use of index builds on tables with runs. */
+class LsmBuildTest {
+    private static final int ROWS = 3_000;
+    private static final int STEP_ROWS = 1_000;
+    private static final int MEMTABLE_BYTES = 32 << 10;
+    private static final BuildOptions STEPS = BuildOptions.DEFAULT.withStepRows(STEP_ROWS);
+
+    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private TableEngine engine = TableEngine.LSM;
+    private TestDatabase db = open();
+
+    private TestDatabase open() {
+        DatabaseOptions options =
+                DatabaseOptions.defaults().withStorage(new StorageOptions(engine, MEMTABLE_BYTES, 64 << 10));
+        return TestDatabase.onFiles(1, files, options, STEPS, name -> name.startsWith("tarn-build"));
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+    }
+
+    private void reopen(SimulatedFileSystem image) {
+        db.close();
+        files = image;
+        db = open();
+    }
+
+    private void load() {
+        db.insert(LongStream.range(0, ROWS)
+                .mapToObj(a -> new Object[] {a, a * 7_919 % ROWS})
+                .toList());
+        db.run("dump", db.database::dump);
+    }
+
+    private void write(Consumer<Transaction> body) {
+        db.run("write", () -> {
+            Transaction transaction = db.begin();
+            body.accept(transaction);
+            transaction.commit();
+        });
+    }
+
+    private IndexVersion entries() {
+        return Objects.requireNonNull(
+                        db.database.confirmedVersion().table(db.table().id()))
+                .indexes()
+                .iterator()
+                .next();
+    }
+
+    private IndexBuild build() {
+        return Objects.requireNonNull(db.database.builds().find(BuildFixture.INDEX));
+    }
+
+    private BuildStatus runBuild() {
+        IndexBuild build = build();
+        db.scheduler.background("tarn-build").release();
+        db.scheduler.runUntilIdle();
+        return build.status();
+    }
+
+    private ManualBuild manualBuild() {
+        return new ManualBuild(db, BuildFixture.INDEX, STEPS);
+    }
+
+    @ParameterizedTest
+    @EnumSource(TableEngine.class)
+    void resumesFromLastStepAfterPowerFailure(TableEngine tableEngine) {
+        engine = tableEngine;
+        reopen(new SimulatedFileSystem());
+        load();
+        IndexBuild build = db.startBuild("I", true);
+        db.onClock = () -> {
+            if (entries().entries().size() == 2 * STEP_ROWS) {
+                build.pause();
+            }
+        };
+        assertEquals(BuildPhase.PAUSED, runBuild().phase());
+        write(transaction -> {
+            db.update(transaction, 5, -5L);
+            db.delete(transaction, 6);
+            db.update(transaction, ROWS - 1, -1L);
+        });
+
+        reopen(files.crash(1));
+        assertEquals(2 * STEP_ROWS - 1, build().status().rowsDone());
+        db.checkInvariants();
+        assertEquals(BuildPhase.DONE, runBuild().phase());
+        db.checkInvariants();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void recoveryDoesNotRebuildIndex(boolean online) {
+        load();
+        if (online) {
+            db.startBuild("I", true);
+            assertEquals(BuildPhase.DONE, runBuild().phase());
+        } else {
+            write(transaction -> transaction.execute(
+                    "CREATE INDEX",
+                    Cancellation.never(),
+                    scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+            db.scheduler.runUntilIdle();
+        }
+        reopen(files.crash(1));
+        assertEquals(0, db.database.stores().directory().writtenBytes());
+        assertEquals(0, entries().entries().heapBytes());
+        assertEquals(ROWS, db.entries("I").size());
+        db.checkInvariants();
+    }
+
+    /** Tarantool issue 6872. */
+    @Test
+    void restartsWithEmptyIndex() {
+        load();
+        db.startBuild("I", true);
+        manualBuild().step();
+        write(transaction -> LongStream.range(0, ROWS).forEach(a -> db.delete(transaction, a)));
+        assertEquals(BuildPhase.DONE, runBuild().phase());
+        reopen(files.crash(1));
+        assertEquals(Set.of(), db.entries("I"));
+        db.checkInvariants();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 1_500, ROWS - 1})
+    void findsDuplicateInRunOfEarlierStep(long key) {
+        load();
+        db.load(ROWS, key);
+        db.startBuild("I", true);
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                Objects.requireNonNull(runBuild().failure()).code());
+    }
+
+    /** Tarantool issue 4810, with more changes than the step may keep on the heap. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void catchesUpAcrossDumpsAndCompactions(boolean duplicate) {
+        load();
+        db.startBuild("I", true);
+        manualBuild().step();
+        AtomicBoolean done = new AtomicBoolean();
+        ManualBuild.Outcome outcome = manualBuild().step(() -> {
+            if (!done.getAndSet(true)) {
+                shiftKeys(ROWS);
+                shiftKeys(2 * ROWS);
+                write(transaction ->
+                        db.update(transaction, STEP_ROWS + 1, duplicate ? 2L * ROWS + STEP_ROWS + 900 : -1));
+            }
+        });
+        assertEquals(duplicate ? ManualBuild.Outcome.DUPLICATE : ManualBuild.Outcome.PREPARED, outcome);
+        assertTrue(entries().entries().heapBytes() < MEMTABLE_BYTES);
+        db.checkInvariants();
+    }
+
+    private void shiftKeys(long offset) {
+        write(transaction -> LongStream.range(0, ROWS).forEach(a -> db.update(transaction, a, a + offset)));
+        db.run("dump", db.database::dump);
+        db.run("compact", db.database::compact);
+    }
+
+    @Test
+    void finishesAlthoughWritersAppendFasterThanRateLimit() {
+        load();
+        db.close();
+        db = TestDatabase.onFiles(
+                1,
+                files.kill(),
+                DatabaseOptions.defaults(),
+                BuildOptions.DEFAULT,
+                name -> name.startsWith("tarn-build"));
+        IndexBuild build = db.startBuild("I", false);
+        db.run("limit", () -> build.alter(settings -> settings.withMaxRowsPerSecond(1_200), Cancellation.never()));
+        runBuild();
+        for (long a = ROWS; a < 20 * ROWS && !build.isEnded(); a += 100) {
+            db.insert(LongStream.range(a, a + 100)
+                    .mapToObj(key -> new Object[] {key, key})
+                    .toList());
+            db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(50));
+            db.scheduler.runUntilIdle();
+        }
+        assertEquals(BuildPhase.DONE, build.status().phase());
+        db.checkInvariants();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 5})
+    void fullDiskFailsOnlyTheBuild(int writesBeforeFault) {
+        load();
+        db.startBuild("I", true);
+        files.fail(Operation.WRITE, "**/checkpoint/*", writesBeforeFault, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+        assertEquals(
+                ErrorCode.DISK_FULL,
+                Objects.requireNonNull(runBuild().failure()).code());
+        files.clearFaults();
+        db.startBuild("I", true);
+        assertEquals(BuildPhase.DONE, runBuild().phase());
+        reopen(files.crash(1));
+        assertEquals(ROWS, db.entries("I").size());
+    }
+}
