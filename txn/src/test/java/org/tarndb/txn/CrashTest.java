@@ -162,7 +162,8 @@ class CrashTest {
         states.add(State.of(reference));
         for (Action action : WORKLOAD) {
             assertNull(perform(reference, action));
-            states.add(State.of(reference));
+            boolean closed = reference.database.writeError() != null;
+            states.add(closed ? states.get(states.size() - 1) : State.of(reference));
         }
         long changes = files.changes();
         reference.close();

@@ -32,6 +32,7 @@ final class ModelBuild {
     /** Whether the confirmed rows have contained a duplicate since the build started. */
     private boolean duplicateSeen;
 
+    private boolean diskMayBeFull;
     private int starts;
 
     ModelBuild(TestDatabase db, ModelVersions model, BuildOptions options) {
@@ -78,11 +79,11 @@ final class ModelBuild {
         return "";
     }
 
-    private static String attempt(Supplier<ManualBuild.Outcome> attempt, boolean journalFailed) {
+    private String attempt(Supplier<ManualBuild.Outcome> attempt, boolean journalFailed) {
         try {
             return attempt.get().toString();
         } catch (TarnException e) {
-            if (journalFailed && e.code() == ErrorCode.DATABASE_READ_ONLY) {
+            if ((journalFailed && e.code() == ErrorCode.DATABASE_READ_ONLY) || isInjected(e)) {
                 return "rejected";
             }
             throw e;
@@ -147,6 +148,15 @@ final class ModelBuild {
         }
     }
 
+    /** Allows the build to fail when it writes runs or waits for a checkpoint. */
+    void onDiskFault() {
+        diskMayBeFull = true;
+    }
+
+    private boolean isInjected(TarnException e) {
+        return diskMayBeFull && e.code() == ErrorCode.DISK_FULL;
+    }
+
     void dropConfirmed() {
         dropConfirmed = true;
     }
@@ -178,7 +188,7 @@ final class ModelBuild {
             assertTrue(canceled || publicSeen || dropConfirmed, () -> "unexpected build cancellation: " + failure);
         } else if (failure.code() == ErrorCode.UNIQUE_VIOLATION) {
             assertTrue(unique && duplicateSeen, () -> "the build failed without a confirmed duplicate: " + failure);
-        } else {
+        } else if (!isInjected(failure)) {
             assertTrue(
                     failure.code() == ErrorCode.DATABASE_READ_ONLY || failure.code() == ErrorCode.DATABASE_CLOSED,
                     () -> "the build failed: " + failure);

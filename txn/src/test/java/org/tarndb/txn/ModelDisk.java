@@ -2,6 +2,8 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -14,6 +16,10 @@ import org.tarndb.storage.testkit.Call;
 
 /** A driver that advances the journal and checkpoint threads of a {@link ModelRun} and injects disk faults. */
 final class ModelDisk {
+    /** Excludes the operations with which statements and the checks read runs. */
+    private static final List<Operation> FAULTY_OPERATIONS =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Operation.OPEN, Operation.READ)));
+
     private final TestDatabase db;
     private final SimulatedFileSystem files;
     private final ModelVersions model;
@@ -25,6 +31,10 @@ final class ModelDisk {
         this.db = db;
         this.files = files;
         this.model = model;
+    }
+
+    boolean hasInjectedFault() {
+        return faultInjected;
     }
 
     private Actor journal() {
@@ -52,7 +62,7 @@ final class ModelDisk {
             return "checkpoint";
         } else if (choice < 3) {
             faultInjected = true;
-            Operation operation = Operation.values()[random.nextInt(Operation.values().length)];
+            Operation operation = FAULTY_OPERATIONS.get(random.nextInt(FAULTY_OPERATIONS.size()));
             files.fail(operation, "**/checkpoint{,/**}", random.nextInt(3), 1, Fault.DISK_FULL);
             return "an upcoming checkpoint " + operation + " will fail";
         } else if (choice < 5) {

@@ -289,6 +289,9 @@ final class ModelRun {
         int choice = random.nextInt(32);
         if (choice < 20) {
             log(disk.checkpointEvent(random));
+            if (disk.hasInjectedFault() && TestStorage.forSeed(seed) != TestStorage.MEMORY) {
+                build.onDiskFault();
+            }
         } else if (choice < 22) {
             log("close and open");
             close();
