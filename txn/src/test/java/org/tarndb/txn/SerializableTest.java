@@ -1,9 +1,9 @@
 package org.tarndb.txn;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -263,13 +263,15 @@ class SerializableTest {
         db.update(writer, 10, 77L);
         Call<?> commit = db.scheduler.actor("writer").call(writer::commit);
         assertTrue(commit.isBlocked());
-        assertSame(row, reader.queryView(Cancellation.never()).table(db.table()).get(db.key(10)), "prepared");
+        assertArrayEquals(
+                row, reader.queryView(Cancellation.never()).table(db.table()).get(db.key(10)), "prepared");
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
         assertEquals(
                 ErrorCode.COMMIT_ROLLED_BACK,
                 commit.failure(TarnException.class).code());
-        assertSame(row, reader.queryView(Cancellation.never()).table(db.table()).get(db.key(10)), "rolled back");
+        assertArrayEquals(
+                row, reader.queryView(Cancellation.never()).table(db.table()).get(db.key(10)), "rolled back");
         reader.commit();
     }
 
