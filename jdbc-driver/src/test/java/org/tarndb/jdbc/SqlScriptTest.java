@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,8 +56,22 @@ public class SqlScriptTest {
     @ParameterizedTest
     @MethodSource("scripts")
     void returnsExpectedResults(String name) throws Exception {
-        String url = ExternalPrograms.ENABLED ? createPostgresDatabase(name) : "jdbc:tarn:" + directory;
+        String url = ExternalPrograms.ENABLED
+                ? createPostgresDatabase(name)
+                : "jdbc:tarn:" + directory + ";default_engine=memory";
         run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
+    }
+
+    /** Dumps and compacts constantly. An in-memory database does so before each commit returns. */
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void returnsExpectedResultsFromRuns(String name) throws Exception {
+        assumeFalse(ExternalPrograms.ENABLED);
+        Path script = SCRIPTS.resolve(name);
+        String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
+        run(
+                script,
+                () -> DriverManager.getConnection("jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B"));
     }
 
     /** Runs a script and checks or records its results. The source is called again for each {@code @reopen}. */

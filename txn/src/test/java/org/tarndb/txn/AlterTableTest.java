@@ -32,6 +32,7 @@ import org.tarndb.txn.indexbuild.ManualBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** Tests {@code ALTER TABLE} with concurrent writers, readers and index builds. */
+@OnBothEngines
 class AlterTableTest {
     private static final TableAlteration ADD_C =
             new TableAlteration.AddColumn(new ColumnDef("C", SqlType.INTEGER, false, "7"), 7L);

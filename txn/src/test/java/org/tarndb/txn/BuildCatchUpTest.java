@@ -15,6 +15,7 @@ import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /** Tests that a build step catches up with changes made during its scan. */
+@OnBothEngines
 class BuildCatchUpTest {
     private static final long[] ROWS = {2, 20, 4, 40, 6, 60, 8, 80};
 

@@ -24,6 +24,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Tests builds with various key definitions, on tables without a primary key, and concurrently on one table. */
+@OnBothEngines
 class BuildKeysTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT.withStepRows(2));
 

@@ -28,6 +28,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.indexbuild.ManualBuild;
 
 /** Tests how builds fail, pause and get canceled, and that concurrent writers are not affected. */
+@OnBothEngines
 class BuildLifecycleTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})

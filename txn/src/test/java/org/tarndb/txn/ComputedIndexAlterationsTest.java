@@ -31,6 +31,7 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /** Tests altering a column that an index expression uses, concurrently with builds and prepared commits. */
+@OnBothEngines
 class ComputedIndexAlterationsTest {
     private static final TableName INDEX = new TableName("public", "I");
 

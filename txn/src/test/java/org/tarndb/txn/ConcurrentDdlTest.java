@@ -27,6 +27,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /** Tests that DDL waits for the outcome of conflicting prepared DDL, and that unrelated DDL does not wait. */
+@OnBothEngines
 class ConcurrentDdlTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 

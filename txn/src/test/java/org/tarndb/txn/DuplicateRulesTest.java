@@ -19,6 +19,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
  * Tests duplicate keys between a writer and a unique index build. The labels D1 to D11 refer to the duplicate cases in
  * {@code docs/internals/online-index-build.md}.
  */
+@OnBothEngines
 class DuplicateRulesTest {
     @Test
     void d1RejectsKeyOfIndexedRow() {

@@ -29,6 +29,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  * Races a transaction that references a parent key against one that removes it, in both orders, at every isolation
  * level and for each outcome of the first transaction. The first to commit wins, and no version may contain an orphan.
  */
+@OnBothEngines
 class ForeignKeyConcurrencyTest {
     /** The outcome of the first transaction, for which the second one is waiting. */
     enum Outcome {

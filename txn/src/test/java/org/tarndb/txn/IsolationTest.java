@@ -26,6 +26,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.ReadView;
 
 /** Tests visibility, waits and conflicts under {@code READ COMMITTED} and {@code REPEATABLE READ}. */
+@OnBothEngines
 class IsolationTest {
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 

@@ -23,6 +23,7 @@ import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
 
 /** Tests that adding a foreign key online resumes after a crash or a clean shutdown. */
+@OnBothEngines
 class OnlineForeignKeyRecoveryTest {
     private SimulatedFileSystem files = new SimulatedFileSystem();
 

@@ -37,6 +37,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
  * Tests adding a foreign key online: validation of existing rows, transactions that write before the key is enforced
  * and commit afterward, and concurrent DDL. A version in which the key is active must have no orphans.
  */
+@OnBothEngines
 class OnlineForeignKeyTest {
     /** The outcome of a prepared transaction. */
     enum Outcome {

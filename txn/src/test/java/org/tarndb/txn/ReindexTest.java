@@ -40,6 +40,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
+@OnBothEngines
 class ReindexTest {
     private static final TableName INDEX = new TableName("public", "I");
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);

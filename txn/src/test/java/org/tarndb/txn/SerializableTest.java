@@ -31,6 +31,7 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /** Tests which reads cause a {@code SERIALIZABLE} transaction to fail and which do not. */
+@OnBothEngines
 class SerializableTest {
     /** A row count above the thresholds for row-by-row validation and for applying changes under the commit latch. */
     private static final int MANY = 1000;

@@ -27,6 +27,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.view.RowCursor;
 
 /** Tests statement atomicity, end-of-statement uniqueness checks, savepoints and transactional DDL. */
+@OnBothEngines
 class StatementTest {
     private static final TableName U = new TableName("public", "U");
 

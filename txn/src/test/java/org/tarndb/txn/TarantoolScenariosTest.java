@@ -22,6 +22,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  * Replays the schedules that broke online index builds in Tarantool, as collected for its RFC "Index Build 4.x". The
  * numbers in test names are Tarantool issue numbers; {@code docs/internals/online-index-build.md} lists them.
  */
+@OnBothEngines
 class TarantoolScenariosTest {
     private static long[] tenRows() {
         long[] pairs = new long[20];

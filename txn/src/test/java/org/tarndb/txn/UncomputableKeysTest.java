@@ -31,6 +31,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
  * Tests builds and writers that encounter a row for which an index expression fails. The expression divides by column
  * B, so it fails when B is 0.
  */
+@OnBothEngines
 class UncomputableKeysTest {
     private enum Kind {
         KEY,

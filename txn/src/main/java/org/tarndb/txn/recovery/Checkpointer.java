@@ -260,6 +260,7 @@ public final class Checkpointer implements MaintenanceScheduler {
                 attempt(this::doDueWork);
             }
         } else if (maintenance.isCompacting()) {
+            pace();
             attempt(this::compactStep);
         } else {
             env.waits().awaitUninterruptibly(wake);
@@ -300,7 +301,6 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     private void compactStep() {
-        pace();
         if (maintenance.compactStep()) {
             maintenance.refreshManifest();
             backoffNanos = 0;
