@@ -1,43 +1,43 @@
 package org.tarndb.txn;
 
-import org.junit.jupiter.api.BeforeEach;
-import java.util.Set;
-import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.txn.indexbuild.BuildOptions;
-import java.util.stream.Stream;
-import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.tarndb.txn.indexbuild.BuildWait;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import org.tarndb.txn.indexbuild.IndexBuild;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.txn.indexbuild.BuildPhase;
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import java.util.stream.IntStream;
-import java.util.Objects;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.txn.ddl.ForeignKeySpec;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.txn.indexbuild.BuildStatus;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import org.tarndb.storage.testkit.DeterministicScheduler;
-import java.util.stream.Collectors;
-import org.tarndb.storage.error.TarnException;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.tarndb.txn.indexbuild.ManualBuild;
-import org.tarndb.storage.testkit.Actor;
-import java.util.TreeMap;
-import org.tarndb.storage.testkit.Call;
-import org.tarndb.storage.error.Cancellation;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.indexbuild.BuildOptions;
+import org.tarndb.txn.indexbuild.BuildPhase;
+import org.tarndb.txn.indexbuild.BuildStatus;
+import org.tarndb.txn.indexbuild.BuildWait;
+import org.tarndb.txn.indexbuild.IndexBuild;
+import org.tarndb.txn.indexbuild.ManualBuild;
 
 /** Tests online builds on three nodes, whose build threads run only when a test releases them. */
 @OnBothEngines
@@ -46,42 +46,63 @@ class ClusterBuildTest {
 
     private final SimulatedCluster cluster = new SimulatedCluster(STEPS);
 
-    @BeforeEach void load() {
+    @BeforeEach
+    void load() {
         cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build")));
         cluster.write((db, transaction) -> LongStream.rangeClosed(1, 6).forEach(a -> db.insert(transaction, a, a)));
     }
 
-    @AfterEach void close() { cluster.close(); }
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
 
-    private Node node(int index) { return cluster.nodes.get(index); }
+    private Node node(int index) {
+        return cluster.nodes.get(index);
+    }
 
     private Call<?> register() {
         TestDatabase db = cluster.leader().db;
         return cluster.leader().client(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
     }
 
-    private void start() { Call<?> call = register(); cluster.replicate(); call.result(); }
+    private void start() {
+        Call<?> call = register();
+        cluster.replicate();
+        call.result();
+    }
 
     private void release(int... indexes) {
         for (int index : indexes) {
             DeterministicScheduler scheduler = node(index).db.scheduler;
             scheduler.runUntilIdle();
             scheduler.holdFutureActors(name -> false);
-            if (node(index).db.database.builds().statuses().stream().anyMatch(status -> !status.isEnded())) { scheduler.background("tarn-build").release(); }
+            if (node(index).db.database.builds().statuses().stream().anyMatch(status -> !status.isEnded())) {
+                scheduler.background("tarn-build").release();
+            }
             scheduler.runUntilIdle();
         }
     }
 
-    private void failOver(int winner) { cluster.leader().stepDown(); cluster.elect(winner); }
+    private void failOver(int winner) {
+        cluster.leader().stepDown();
+        cluster.elect(winner);
+    }
 
     private BuildStatus status(int index) {
         List<BuildStatus> statuses = node(index).db.database.builds().statuses();
         return statuses.get(statuses.size() - 1);
     }
 
-    private IndexBuild build(int index) { return Objects.requireNonNull(node(index).db.database.builds().find(BuildFixture.INDEX)); }
+    private IndexBuild build(int index) {
+        return Objects.requireNonNull(node(index).db.database.builds().find(BuildFixture.INDEX));
+    }
 
-    private boolean isUsable(int index) { return Objects.requireNonNull(node(index).db.database.confirmed().catalog().index(BuildFixture.INDEX)).isActive(); }
+    private boolean isUsable(int index) {
+        return Objects.requireNonNull(
+                        node(index).db.database.confirmed().catalog().index(BuildFixture.INDEX))
+                .isActive();
+    }
 
     /** Lets all builds end, and checks that every node has the whole index or that none has it. */
     private void finish(boolean indexed) {
@@ -90,7 +111,9 @@ class ClusterBuildTest {
         cluster.assertRows(cluster.leader().db.rows());
         for (int i = 0; i < 3; i++) {
             TestDatabase db = node(i).db;
-            assertTrue(db.database.builds().statuses().stream().allMatch(BuildStatus::isEnded), db.database.builds().statuses()::toString);
+            assertTrue(
+                    db.database.builds().statuses().stream().allMatch(BuildStatus::isEnded),
+                    db.database.builds().statuses()::toString);
             assertEquals(indexed, db.indexExists("I"));
             assertTrue(!indexed || isUsable(i));
             BuildFixture.checkIndexScans(db.database.confirmed());
@@ -99,13 +122,17 @@ class ClusterBuildTest {
     }
 
     /** Tarantool issue 10766. */
-    @Test void activatesOnceMajorityHasBuilt() {
+    @Test
+    void activatesOnceMajorityHasBuilt() {
         start();
         release(0);
         cluster.settle();
         assertEquals(BuildWait.Reason.QUORUM, status(0).waitReason());
-        assertEquals(Set.of("n0 6 true", "n1 0 false", "n2 0 false"), node(2).db.database.builds().nodeProgress().stream()
-                .map(progress -> progress.node() + " " + progress.rowsDone() + " " + progress.built()).collect(Collectors.toSet()));
+        assertEquals(
+                Set.of("n0 6 true", "n1 0 false", "n2 0 false"),
+                node(2).db.database.builds().nodeProgress().stream()
+                        .map(progress -> progress.node() + " " + progress.rowsDone() + " " + progress.built())
+                        .collect(Collectors.toSet()));
         release(1);
         cluster.settle();
         cluster.write((db, transaction) -> db.update(transaction, 1, 10L));
@@ -114,22 +141,36 @@ class ClusterBuildTest {
         finish(true);
     }
 
-    private enum Stage { REGISTRATION_APPENDED, REGISTERED, SCANNING, LEADER_BUILT, ACTIVATION_PREPARED, ACTIVATION_APPENDED, ACTIVATED }
+    private enum Stage {
+        REGISTRATION_APPENDED,
+        REGISTERED,
+        SCANNING,
+        LEADER_BUILT,
+        ACTIVATION_PREPARED,
+        ACTIVATION_APPENDED,
+        ACTIVATED
+    }
 
     static Stream<Arguments> failovers() {
-        return Stream.of(Stage.values()).flatMap(stage -> IntStream.range(0, 6).mapToObj(i -> Arguments.of(stage, i % 3, i >= 3)));
+        return Stream.of(Stage.values())
+                .flatMap(stage -> IntStream.range(0, 6).mapToObj(i -> Arguments.of(stage, i % 3, i >= 3)));
     }
 
     /** Tarantool issues 10932 and 12517. Node 2 has built nothing when the leader changes. */
-    @ParameterizedTest @MethodSource("failovers")
+    @ParameterizedTest
+    @MethodSource("failovers")
     void survivesLeaderChangeInEveryStage(Stage stage, int winner, boolean crash) {
         Call<?> registration = register();
         Stream.of(Stage.values()).limit(stage.ordinal() + 1L).forEach(this::enter);
         node(0).stepDown();
         registration.failure();
-        if (crash) { cluster.crash(0, winner); }
+        if (crash) {
+            cluster.crash(0, winner);
+        }
         cluster.elect(winner);
-        assertEquals(ErrorCode.DUPLICATE_TABLE, register().failure(TarnException.class).code());
+        assertEquals(
+                ErrorCode.DUPLICATE_TABLE,
+                register().failure(TarnException.class).code());
         Commit update = cluster.leader().prepare((db, transaction) -> db.update(transaction, 1, 10L));
         finish(true);
         update.call().result();
@@ -152,40 +193,50 @@ class ClusterBuildTest {
     }
 
     /** The leader admits a duplicate beyond its cursor, which the followers' complete copies must accept. */
-    @ParameterizedTest @ValueSource(booleans = {true, false})
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void newLeaderDecidesDuplicateThatItIndexedAsFollower(boolean repaired) {
         start();
         release(1, 2);
         cluster.write((db, transaction) -> db.insert(transaction, 7, 3L));
         cluster.settle();
         assertEquals(BuildWait.Reason.LEADER, status(1).waitReason());
-        if (repaired) { cluster.write((db, transaction) -> db.delete(transaction, 3)); }
+        if (repaired) {
+            cluster.write((db, transaction) -> db.delete(transaction, 3));
+        }
         failOver(1);
         finish(repaired);
         assertEquals(repaired ? BuildPhase.DONE : BuildPhase.FAILED, status(1).phase());
     }
 
     /** Tarantool issue 10929: the step that indexed the row is undone, whether or not the row commits later. */
-    @ParameterizedTest @ValueSource(booleans = {true, false})
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void indexesUndecidedRowOnlyIfItCommits(boolean committed) {
         start();
         Commit commit = node(0).insert(0, 0);
         assertTrue(cluster.append());
         release(0);
-        if (!committed) { cluster.truncate(); }
+        if (!committed) {
+            cluster.truncate();
+        }
         failOver(1);
         assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.error());
         finish(true);
         assertEquals(committed, node(0).db.entries("I").contains("(0, 0)"));
     }
 
-    @ParameterizedTest @ValueSource(booleans = {true, false})
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void laggingLeaderCompletesUniqueIndexBeforeWriting(boolean restart) {
         start();
         new ManualBuild(node(2).db, BuildFixture.INDEX, STEPS).step();
         release(0, 1);
         cluster.settle();
-        if (restart) { node(2).run(node(2).replica()::checkpoint); cluster.crash(2, 1); }
+        if (restart) {
+            node(2).run(node(2).replica()::checkpoint);
+            cluster.crash(2, 1);
+        }
         assertFalse(isUsable(2));
         assertEquals(2, node(2).db.entries("I").size());
         failOver(2);
@@ -195,7 +246,8 @@ class ClusterBuildTest {
         assertEquals(ErrorCode.UNIQUE_VIOLATION, duplicate.error());
     }
 
-    @Test void cancellationCannotRemoveActiveIndex() {
+    @Test
+    void cancellationCannotRemoveActiveIndex() {
         start();
         release(0, 1);
         cluster.settle();
@@ -204,7 +256,8 @@ class ClusterBuildTest {
         finish(true);
     }
 
-    @Test void followersObeyPauseAndCancellation() {
+    @Test
+    void followersObeyPauseAndCancellation() {
         start();
         node(0).client(() -> build(0).alter(settings -> settings.withPaused(true), Cancellation.never()));
         cluster.replicate();
@@ -214,14 +267,19 @@ class ClusterBuildTest {
         finish(false);
     }
 
-    @Test void followersBuildBlockingIndexInBackground() {
-        cluster.write((db, transaction) -> transaction.execute("CREATE INDEX", Cancellation.never(), scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
+    @Test
+    void followersBuildBlockingIndexInBackground() {
+        cluster.write((db, transaction) -> transaction.execute(
+                "CREATE INDEX",
+                Cancellation.never(),
+                scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", true))));
         cluster.write((db, transaction) -> db.delete(transaction, 1));
         assertFalse(isUsable(1));
         finish(true);
     }
 
-    @Test void installsCheckpointOfLessAdvancedNode() {
+    @Test
+    void installsCheckpointOfLessAdvancedNode() {
         start();
         release(2);
         Commit commit = node(0).insert(7, 7);
@@ -233,12 +291,15 @@ class ClusterBuildTest {
         finish(true);
     }
 
-    @Test void reindexReachesLaggingNode() {
+    @Test
+    void reindexReachesLaggingNode() {
         start();
         finish(true);
         node(2).db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         TestDatabase db = node(0).db;
-        node(0).client(() -> db.database.builds().startReindex(db.table(), db.table().indexes().get(0), new TreeMap<>(), Cancellation.never()));
+        node(0).client(() -> db.database
+                .builds()
+                .startReindex(db.table(), db.table().indexes().get(0), new TreeMap<>(), Cancellation.never()));
         cluster.replicate();
         Actor lagging = node(2).db.scheduler.background("tarn-build");
         cluster.settle();
@@ -247,22 +308,39 @@ class ClusterBuildTest {
         finish(true);
     }
 
-    @ParameterizedTest @ValueSource(booleans = {true, false})
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void newLeaderValidatesForeignKey(boolean valid) {
         cluster.write((db, transaction) -> db.update(transaction, 1, valid ? 2L : 99L));
         TestDatabase db = node(0).db;
-        ForeignKeySpec key = new ForeignKeySpec("F", List.of(1), TestDatabase.T, List.of(), ReferentialAction.NO_ACTION, ReferentialAction.NO_ACTION, false, false);
-        node(0).client(() -> db.database.builds().startForeignKey(db.table(), key, new TreeMap<>(), Cancellation.never()));
+        ForeignKeySpec key = new ForeignKeySpec(
+                "F",
+                List.of(1),
+                TestDatabase.T,
+                List.of(),
+                ReferentialAction.NO_ACTION,
+                ReferentialAction.NO_ACTION,
+                false,
+                false);
+        node(0).client(() ->
+                db.database.builds().startForeignKey(db.table(), key, new TreeMap<>(), Cancellation.never()));
         cluster.replicate();
         release(1, 0);
         assertTrue(cluster.append(), "the supporting index is being activated");
         failOver(2);
-        Commit delete = node(2).prepare((target, transaction) -> { target.update(transaction, 3, 4L); target.delete(transaction, 4); });
+        Commit delete = node(2).prepare((target, transaction) -> {
+            target.update(transaction, 3, 4L);
+            target.delete(transaction, 4);
+        });
         assertTrue(delete.call().isBlocked());
         finish(false);
         assertTrue(delete.call().failure() != null || !valid);
         for (Node node : cluster.nodes) {
-            assertEquals(valid ? List.of(true) : List.of(), node.db.table().foreignKeys().stream().map(ForeignKeyDef::isActive).toList());
+            assertEquals(
+                    valid ? List.of(true) : List.of(),
+                    node.db.table().foreignKeys().stream()
+                            .map(ForeignKeyDef::isActive)
+                            .toList());
         }
     }
 }

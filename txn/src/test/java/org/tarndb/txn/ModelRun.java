@@ -375,6 +375,8 @@ final class ModelRun {
         disk.releaseThreads();
         build.releaseThread();
         db.scheduler.runUntilIdle();
+        wakeCheckpointer();
+        db.scheduler.runUntilIdle();
         closing.result();
         confirm();
 
@@ -466,6 +468,11 @@ final class ModelRun {
         build.check();
     }
 
+    /** Ends the sleep with which a dump or compaction yields the processor. */
+    private void wakeCheckpointer() {
+        db.scheduler.advance(Duration.ofMillis(1).toNanos());
+    }
+
     private boolean isQuiescent() {
         return transactions.isEmpty()
                 && build.isFinished()
@@ -488,6 +495,7 @@ final class ModelRun {
                 db.journal.acknowledgeAll();
             }
             build.releaseThread();
+            wakeCheckpointer();
             afterEvent();
         }
         assertEquals(List.of(), transactions, "every transaction ends");

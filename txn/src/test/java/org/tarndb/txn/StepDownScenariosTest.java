@@ -67,7 +67,7 @@ class StepDownScenariosTest {
         db.scheduler.holdFutureActors(thread -> thread.startsWith("tarn-build"));
         leader.client(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", true)));
         cluster.replicate();
-        new ManualBuild(db.pipeline(), BuildFixture.INDEX, ONE_ROW_STEPS, db.scheduler).step();
+        new ManualBuild(db, BuildFixture.INDEX, ONE_ROW_STEPS).step();
         List<Commit> commits = new ArrayList<>();
         for (String writes : transactions) {
             commits.add(leader.prepare((target, transaction) -> write(target, transaction, writes)));
