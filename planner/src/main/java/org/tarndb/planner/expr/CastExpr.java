@@ -8,6 +8,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -61,7 +62,13 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
                     context.cancellation().throwIfCancelled(); // One long NUMERIC can take many milliseconds.
                 }
                 int i = input.position(row);
-                store(result, i, Casts.cast(values.get(i), from, to, zone), context);
+                Object value = values.get(i);
+                Object converted = Casts.cast(value, from, to, zone);
+                if (value != null && converted instanceof String text) {
+                    // Each conversion to text can double the length.
+                    ResultSize.check(text.length() - from.heapBytes(value));
+                }
+                store(result, i, converted, context);
             }
             return result;
         }

@@ -5,7 +5,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.ResultSize;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -13,6 +12,7 @@ import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Representation;
+import org.tarndb.storage.type.ResultSize;
 
 /** An expression compiled for evaluation over batches. Immutable and thread-safe. */
 public abstract class CompiledExpr {

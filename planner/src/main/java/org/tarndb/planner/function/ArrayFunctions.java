@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 
 /** The array operators and functions. Arrays have one dimension, and their subscripts start at 1. */

@@ -17,6 +17,7 @@ import java.util.zip.Checksum;
 import org.tarndb.planner.function.pattern.LikePattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 
 /** Functions on binary strings. Those that also exist for text treat each byte as one Latin-1 character. */

@@ -11,6 +11,7 @@ import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.Json.JsonArray;
 import org.tarndb.storage.type.Json.JsonObject;
 import org.tarndb.storage.type.JsonText;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

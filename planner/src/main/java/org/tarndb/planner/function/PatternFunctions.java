@@ -14,6 +14,7 @@ import org.tarndb.planner.function.pattern.Regex.Match;
 import org.tarndb.planner.function.pattern.SimilarPattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ResultSize;
 
 /** LIKE, SIMILAR TO and the regular expression functions. The first two arguments are the text and the pattern. */
 final class PatternFunctions implements FunctionLibrary {

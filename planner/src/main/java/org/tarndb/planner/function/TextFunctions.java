@@ -13,6 +13,7 @@ import java.util.function.IntUnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 
 /** Functions on character strings. Positions start at 1 and count code points. */

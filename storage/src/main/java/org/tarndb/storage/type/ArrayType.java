@@ -1,13 +1,11 @@
 package org.tarndb.storage.type;
 
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -75,7 +73,7 @@ final class ArrayType extends NestedType {
     @Override
     Object input(String text, ZoneId zone) {
         String body = afterOpeningBrace(text.strip());
-        List<@Nullable Object> values = new ArrayList<>();
+        ArrayBuilder values = new ArrayBuilder(element);
         Matcher matcher = ELEMENT.matcher(body);
         boolean more = !body.equals("}");
         while (more) {
@@ -88,7 +86,7 @@ final class ArrayType extends NestedType {
             values.add("null".equalsIgnoreCase(unquoted) ? null : element.input(content, zone));
             more = matcher.group(3).equals(",");
         }
-        return values;
+        return values.elements();
     }
 
     private static String afterOpeningBrace(String text) {

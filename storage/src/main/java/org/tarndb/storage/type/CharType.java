@@ -10,7 +10,7 @@ final class CharType extends TextType {
     Object constrain(Object value, boolean truncate) {
         String text = (String) super.constrain(value, truncate);
         int missing = precision() - text.codePointCount(0, text.length());
-        return missing > 0 ? text + " ".repeat(missing) : text;
+        return missing > 0 ? text + " ".repeat(ResultSize.check(missing)) : text;
     }
 
     @Override

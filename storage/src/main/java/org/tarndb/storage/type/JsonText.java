@@ -45,6 +45,7 @@ public final class JsonText {
         StringBuilder quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
+            ResultSize.check(quoted.length() - i); // Limits only the growth, so that long strings can be stored.
             int escape = "\"\\\b\f\n\r\t".indexOf(c);
             if (escape >= 0) {
                 quoted.append('\\').append("\"\\bfnrt".charAt(escape));

@@ -37,6 +37,17 @@ abstract class NestedType extends SqlType {
         return result;
     }
 
+    /** Maps elements to values of this type, which may be much larger. */
+    private List<@Nullable Object> mapWithinLimit(Object value, ElementMapper mapper) {
+        long[] bytes = {0};
+        return mapNonNull(value, (element, position) -> {
+            Object mapped = mapper.apply(element, position);
+            bytes[0] += mapped == null ? 0 : typeAt(position).heapBytes(mapped);
+            ResultSize.checkHeapBytes(bytes[0]);
+            return mapped;
+        });
+    }
+
     /** Returns whether the text of an element is empty, or contains white space or one of the special characters. */
     static boolean needsQuotes(String text, String special) {
         return text.isEmpty() || text.chars().anyMatch(c -> isSpace(c) || special.indexOf(c) >= 0);
@@ -53,13 +64,13 @@ abstract class NestedType extends SqlType {
 
     @Override
     final Object convert(Object value, SqlType from, ZoneId zone) {
-        return mapNonNull(
+        return mapWithinLimit(
                 value, (element, i) -> Casts.convert(element, ((NestedType) from).typeAt(i), typeAt(i), zone));
     }
 
     @Override
     final Object constrain(Object value, boolean truncate) {
-        return mapNonNull(value, (element, i) -> typeAt(i).constrain(element, truncate));
+        return mapWithinLimit(value, (element, i) -> typeAt(i).constrain(element, truncate));
     }
 
     @Override

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Arguments;
-import org.tarndb.planner.function.ArrayBuilder;
 import org.tarndb.planner.function.JsonWriter;
-import org.tarndb.planner.function.ResultSize;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.type.ArrayBuilder;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

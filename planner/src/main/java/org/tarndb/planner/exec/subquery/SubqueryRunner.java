@@ -11,13 +11,13 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.AnyMatcher;
 import org.tarndb.planner.expr.Subquery;
-import org.tarndb.planner.function.ArrayBuilder;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayBuilder;
 
 /**
  * The evaluation of a subquery that was not turned into a join. A correlated subquery runs for each row that needs its

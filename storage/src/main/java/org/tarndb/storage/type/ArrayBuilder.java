@@ -1,9 +1,8 @@
-package org.tarndb.planner.function;
+package org.tarndb.storage.type;
 
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
 
 /** A builder of array values that enforces the limit of {@link ResultSize}. Not thread-safe. */
 public final class ArrayBuilder {

@@ -1,4 +1,4 @@
-package org.tarndb.planner.function;
+package org.tarndb.storage.type;
 
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
