@@ -227,7 +227,8 @@ final class JoinPlanner {
                 .boxed()
                 .toList();
         Plan reordered = ProjectFilterPlanner.selectColumns(plan, columns);
-        return new Candidate(reordered, cost + plan.estimatedRows() * request.fractionRead() * Cost.EVALUATE, inOrder);
+        // Reordering copies no values, so its cost only breaks ties.
+        return new Candidate(reordered, cost + Cost.EVALUATE, inOrder);
     }
 
     /** Adds an index nested loop join, which searches the inner table once for each outer row. */
