@@ -42,6 +42,10 @@ class RandomQueryTest {
                 assertNull(databases.onPostgres(statement).error(), statement);
                 assertNull(databases.onTarn(statement).error(), statement);
             }
+            if (seed % 2 == 1) {
+                // Makes every operator spill.
+                assertNull(databases.onTarn("SET work_mem = '300B'").error());
+            }
             compareWithPostgres(databases, generator);
             for (int i = 0; i < FILTERS; i++) {
                 checkConsistency(databases, generator.filter());
