@@ -6,23 +6,26 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** The columns that an application requests as generated keys. The factory methods return null if there are none. */
-record KeyColumns(UnaryOperator<List<String>> chooser) {
-    /** Requests all columns, like PostgreSQL's driver. */
+record KeyColumns(Function<TableDef, List<ColumnDef>> chooser) {
+    private static final Pattern LITERAL = Pattern.compile("(?i)-?[\\d.]+|(\\w+ )?('[^']*')++|true|false|null");
+
     static @Nullable KeyColumns of(int flag) throws SQLException {
         return switch (flag) {
             case Statement.NO_GENERATED_KEYS -> null;
-            case Statement.RETURN_GENERATED_KEYS -> new KeyColumns(UnaryOperator.identity());
+            case Statement.RETURN_GENERATED_KEYS -> new KeyColumns(KeyColumns::generated);
             default -> throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid generated keys flag: " + flag);
         };
     }
@@ -30,19 +33,32 @@ record KeyColumns(UnaryOperator<List<String>> chooser) {
     static @Nullable KeyColumns of(int @Nullable [] indexes) {
         return indexes == null || indexes.length == 0
                 ? null
-                : new KeyColumns(columns -> Arrays.stream(indexes)
-                        .mapToObj(index -> byIndex(columns, index))
+                : new KeyColumns(table -> Arrays.stream(indexes)
+                        .mapToObj(index -> byIndex(table.columns(), index))
                         .toList());
     }
 
     static @Nullable KeyColumns of(String @Nullable [] names) {
         return names == null || names.length == 0
                 ? null
-                : new KeyColumns(columns ->
-                        Arrays.stream(names).map(name -> byName(columns, name)).toList());
+                : new KeyColumns(table -> Arrays.stream(names)
+                        .map(name -> byName(table.columns(), name))
+                        .toList());
     }
 
-    private static String byIndex(List<String> columns, int index) {
+    /** Selects key and computed columns, as H2 does. Callers such as Spring's {@code KeyHolder} reject further columns. */
+    private static List<ColumnDef> generated(TableDef table) {
+        return table.columns().stream()
+                .filter(column ->
+                        table.primaryKey().contains(table.ordinalOf(column.name())) || isComputed(column.defaultSql()))
+                .toList();
+    }
+
+    private static boolean isComputed(@Nullable String defaultSql) {
+        return defaultSql != null && !LITERAL.matcher(defaultSql).matches();
+    }
+
+    private static ColumnDef byIndex(List<ColumnDef> columns, int index) {
         if (index < 1 || index > columns.size()) {
             throw new TarnException(
                     ErrorCode.INVALID_INDEX, "generated key column index " + index + " is out of range");
@@ -50,10 +66,10 @@ record KeyColumns(UnaryOperator<List<String>> chooser) {
         return columns.get(index - 1);
     }
 
-    private static String byName(List<String> columns, @Nullable String name) {
+    private static ColumnDef byName(List<ColumnDef> columns, @Nullable String name) {
         return columns.stream()
-                .filter(column -> column.equalsIgnoreCase(name))
-                .max(Comparator.comparing(column -> column.equals(name)))
+                .filter(column -> column.name().equalsIgnoreCase(name))
+                .max(Comparator.comparing(column -> column.name().equals(name)))
                 .orElseThrow(() -> new TarnException(
                         ErrorCode.UNDEFINED_COLUMN, "generated key column \"" + name + "\" does not exist"));
     }

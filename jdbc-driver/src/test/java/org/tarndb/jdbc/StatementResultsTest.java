@@ -56,6 +56,20 @@ class StatementResultsTest {
     }
 
     @Test
+    void flagSelectsOnlyKeyAndComputedColumns() throws SQLException {
+        statement.execute("""
+        CREATE TABLE u (a text DEFAULT 'it''s', b numeric DEFAULT -1.5, c boolean DEFAULT false, d int,
+                        id int PRIMARY KEY, created timestamp DEFAULT current_timestamp);
+        CREATE TABLE keyless (a int)""");
+        statement.execute("INSERT INTO u (id) VALUES (7)", Statement.RETURN_GENERATED_KEYS);
+        ResultSet keys = statement.getGeneratedKeys();
+        assertEquals(2, keys.getMetaData().getColumnCount());
+        assertEquals(List.of(7), column(keys, 1));
+        assertEquals(1, statement.executeUpdate("INSERT INTO keyless VALUES (1)", Statement.RETURN_GENERATED_KEYS));
+        assertFalse(statement.getGeneratedKeys().next());
+    }
+
+    @Test
     void collectsKeysOfBatchedUpserts() throws SQLException {
         try (PreparedStatement upsert = connection.prepareStatement(
                 "INSERT INTO t (k) VALUES (?) ON CONFLICT (k) DO UPDATE SET n = 6 WHERE t.n = 5",

@@ -10,6 +10,7 @@ import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParsingContext;
+import org.flywaydb.core.internal.sqlscript.SqlScriptFactory;
 import org.tarndb.jdbc.TarnDriver;
 
 /** The plugin through which Flyway discovers Tarn. */
@@ -48,5 +49,11 @@ public final class TarnDatabaseType extends BaseDatabaseType {
     @Override
     public Parser createParser(Configuration configuration, ResourceProvider resources, ParsingContext context) {
         return new MigrationParser(configuration, context);
+    }
+
+    @Override
+    public SqlScriptFactory createSqlScriptFactory(Configuration configuration, ParsingContext context) {
+        return (script, mixed, resources) ->
+                new MigrationScript(createParser(configuration, resources, context), script, resources, mixed);
     }
 }

@@ -85,6 +85,16 @@ class FlywayTest {
     }
 
     @Test
+    void explainsHowToRunMixedMigration() throws Exception {
+        FluentConfiguration configuration = configure(CUSTOMER + "CREATE INDEX ON customer (email) ONLINE");
+        String message = assertThrows(FlywayException.class, configuration.load()::migrate)
+                .toString();
+        assertTrue(message.contains("V1__test.sql.conf with the line executeInTransaction=false"), message);
+        Files.writeString(directory.resolve("V1__test.sql.conf"), "executeInTransaction=false");
+        assertEquals(1, configuration.load().migrate().migrationsExecuted);
+    }
+
+    @Test
     void repairsFailedOnlineBuild() throws Exception {
         Flyway flyway = configure(
                         CUSTOMER + "INSERT INTO customer (email) VALUES ('a'), ('a')",

@@ -3,7 +3,12 @@ package org.tarndb.hibernate;
 import jakarta.persistence.TemporalType;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.time.OffsetTime;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Date;
+import java.util.List;
 import java.util.TimeZone;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +32,7 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.DateTimeUtils;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
-import org.hibernate.type.descriptor.jdbc.TimeUtcAsJdbcTimeJdbcType;
+import org.hibernate.type.descriptor.jdbc.TimeUtcAsOffsetTimeJdbcType;
 import org.hibernate.type.descriptor.jdbc.VarbinaryJdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +49,7 @@ public class TarnDialect extends PostgreSQLDialect {
 
     public TarnDialect() {
         super(POSTGRESQL_VERSION, PostgreSQLDriverKind.OTHER);
-        // RETURNING fetches only the identifier, whereas generated keys contain the whole row.
+        // RETURNING fetches only the identifier, whereas generated keys include every computed column.
         getDefaultProperties().setProperty(JdbcSettings.USE_GET_GENERATED_KEYS, "false");
     }
 
@@ -69,7 +74,7 @@ public class TarnDialect extends PostgreSQLDialect {
         JdbcTypeRegistry types = contributions.getTypeConfiguration().getJdbcTypeRegistry();
         types.addDescriptor(BlobJdbcType.MATERIALIZED);
         types.addDescriptor(ClobJdbcType.MATERIALIZED);
-        types.addDescriptor(TimeUtcAsJdbcTimeJdbcType.INSTANCE);
+        types.addDescriptor(TimeUtcAsOffsetTimeJdbcType.INSTANCE);
         types.addDescriptor(SqlTypes.INET, VarbinaryJdbcType.INSTANCE);
     }
 
@@ -97,14 +102,36 @@ public class TarnDialect extends PostgreSQLDialect {
     }
 
     @Override
+    @SuppressWarnings("deprecation")
+    public void appendDateTimeLiteral(SqlAppender sql, TemporalAccessor value, TemporalType type, TimeZone zone) {
+        if (value instanceof OffsetTime time) {
+            sql.appendSql("time '" + time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime() + "'");
+        } else {
+            super.appendDateTimeLiteral(sql, value, type, zone);
+        }
+    }
+
+    @Override
     public boolean supportsMaterializedLobAccess() {
         return true;
     }
 
-    /** Omits the casts from and to {@code varchar}, because the driver's string parameters are untyped. */
+    /** Creates the type, or adds the missing labels in a schema update, which ignores the failure of the first command. Omits the casts from and to {@code varchar}, because the driver's string parameters are untyped. */
     @Override
     public String[] getCreateEnumTypeCommand(String name, String[] values) {
-        return new String[] {super.getCreateEnumTypeCommand(name, values)[0]};
+        List<String> commands = new ArrayList<>();
+        commands.add(super.getCreateEnumTypeCommand(name, values)[0]);
+        for (int i = values.length - 1; i >= 0; i--) {
+            String position = i + 1 < values.length ? " before '" + values[i + 1] + "'" : "";
+            commands.add("alter type " + name + " add value if not exists '" + values[i] + "'" + position);
+        }
+        return commands.toArray(String[]::new);
+    }
+
+    /** Omits {@code cascade}, because every schema update runs this command and would drop the columns of the type. */
+    @Override
+    public String[] getDropEnumTypeCommand(String name) {
+        return new String[] {"drop type if exists " + name};
     }
 
     @Override

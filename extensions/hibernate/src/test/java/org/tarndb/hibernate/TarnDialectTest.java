@@ -16,9 +16,11 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDateTime;
+import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.stream.Collectors;
 import javax.sql.rowset.serial.SerialBlob;
 import javax.sql.rowset.serial.SerialClob;
@@ -271,6 +273,33 @@ class TarnDialectTest {
             assertFalse(statement.executeQuery("TABLE payment").next());
             factory.getSchemaManager().dropMappedObjects(false);
             assertFalse(statement.executeQuery("SHOW TABLES").next());
+        }
+    }
+
+    @Test
+    void schemaUpdateKeepsEnumValuesAndAddsLabels() throws SQLException {
+        String url = "jdbc:tarn:mem:hibernate-enum;keep_open=false";
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+        CREATE TYPE genre AS ENUM ('POETRY'); CREATE TABLE shelf (genre genre);
+        INSERT INTO shelf VALUES ('POETRY')""");
+            Model.open(url, "update").close();
+            assertEquals(1, statement.executeUpdate("DELETE FROM shelf WHERE genre > 'NOVEL'"));
+        }
+    }
+
+    @Test
+    void storesOffsetTimeInUtcWhateverTheDefaultZone() {
+        TimeZone original = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("America/New_York"));
+        try {
+            Sample sample = new Sample();
+            sample.offsetTime = OffsetTime.parse("10:00+02:00");
+            session.persist(sample);
+            assertEquals("08:00:00, 08:00Z", query("select str(offsetTime), offsetTime from Sample"));
+        } finally {
+            TimeZone.setDefault(original);
         }
     }
 }

@@ -1,15 +1,34 @@
 package org.tarndb.liquibase;
 
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import liquibase.CatalogAndSchema;
+import liquibase.Scope;
+import liquibase.change.AbstractSQLChange;
+import liquibase.change.Change;
+import liquibase.changelog.ChangeSet;
+import liquibase.changelog.DatabaseChangeLog;
 import liquibase.database.DatabaseConnection;
 import liquibase.database.core.PostgresDatabase;
 import liquibase.exception.DatabaseException;
+import liquibase.exception.LiquibaseException;
+import liquibase.executor.Executor;
+import liquibase.executor.ExecutorService;
+import liquibase.sql.visitor.SqlVisitor;
+import liquibase.sqlgenerator.SqlGeneratorFactory;
+import liquibase.statement.SqlStatement;
+import liquibase.statement.core.RawParameterizedSqlStatement;
+import liquibase.structure.core.Schema;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.TarnDriver;
+import org.tarndb.parser.OnlineStatements;
 
 /** The Liquibase database {@code tarn}, which uses Liquibase's SQL generators for PostgreSQL. */
 public final class TarnDatabase extends PostgresDatabase {
     private static final String URL_PREFIX = "jdbc:tarn:";
     private static final int POSTGRESQL_VERSION = 18;
+    private static final String ACTIVE_TRANSACTION = "25001";
 
     @Override
     public String getShortName() {
@@ -40,5 +59,70 @@ public final class TarnDatabase extends PostgresDatabase {
     @Override
     public boolean supportsTablespaces() {
         return false;
+    }
+
+    /** Drops the views first, because Liquibase cannot read the dependencies between them from Tarn's catalog. */
+    @Override
+    public void dropDatabaseObjects(CatalogAndSchema schema) throws LiquibaseException {
+        Executor executor =
+                Scope.getCurrentScope().getSingleton(ExecutorService.class).getExecutor("jdbc", this);
+        SqlStatement views = new RawParameterizedSqlStatement(
+                "SELECT format('%I.%I', table_schema, table_name) FROM information_schema.views WHERE table_schema = ?",
+                correctObjectName(schema.customize(this).getSchemaName(), Schema.class));
+        for (Object view : executor.queryForList(views, String.class)) {
+            executor.execute(new RawParameterizedSqlStatement("DROP VIEW IF EXISTS " + view + " CASCADE"));
+        }
+        super.dropDatabaseObjects(schema);
+    }
+
+    /** Runs a change set outside a transaction if it has only online statements, so that no other work loses atomicity. */
+    @Override
+    public void executeStatements(Change change, DatabaseChangeLog changeLog, List<SqlVisitor> visitors)
+            throws LiquibaseException {
+        ChangeSet changeSet = change.getChangeSet();
+        boolean online = changeSet != null
+                && !isAutoCommit()
+                && changeSet.getChanges().stream().allMatch(this::isOnline);
+        if (online) {
+            setAutoCommit(true);
+        }
+        try {
+            super.executeStatements(change, changeLog, visitors);
+        } catch (DatabaseException e) {
+            throw withRemedy(e);
+        } finally {
+            if (online) {
+                setAutoCommit(false);
+            }
+        }
+    }
+
+    @Override
+    public void executeRollbackStatements(SqlStatement[] statements, List<SqlVisitor> visitors)
+            throws LiquibaseException {
+        try {
+            super.executeRollbackStatements(statements, visitors);
+        } catch (DatabaseException e) {
+            throw withRemedy(e);
+        }
+    }
+
+    private boolean isOnline(Change change) {
+        return change instanceof AbstractSQLChange
+                && Arrays.stream(change.generateStatements(this))
+                        .flatMap(statement ->
+                                Arrays.stream(SqlGeneratorFactory.getInstance().generateSql(statement, this)))
+                        .allMatch(sql -> OnlineStatements.isOnline(sql.toSql()));
+    }
+
+    private static DatabaseException withRemedy(DatabaseException error) {
+        if (error.getCause() instanceof SQLException cause && ACTIVE_TRANSACTION.equals(cause.getSQLState())) {
+            return new DatabaseException(
+                    "The change set cannot run in one transaction. Move ONLINE and CONCURRENTLY statements to a"
+                            + " change set of their own, or set runInTransaction:false to commit each statement"
+                            + " separately. " + error.getMessage(),
+                    cause);
+        }
+        return error;
     }
 }

@@ -56,6 +56,9 @@ class LiquibaseTest {
         update("changes.yaml");
         assertEquals(List.of("10Ada", "11O'Neil", "100Eve"), query("SELECT id || name FROM person ORDER BY id"));
         assertEquals(List.of("id"), query("SELECT left(encode(photo, 'escape'), 2) FROM person WHERE id = 100"));
+        try (Connection connection = DriverManager.getConnection(url)) {
+            connection.createStatement().execute("CREATE VIEW a AS TABLE roster; CREATE VIEW z AS TABLE a");
+        }
         command("dropAll").execute();
         assertEquals(List.of(), query(TABLES));
     }
@@ -93,6 +96,15 @@ class LiquibaseTest {
                 ExceptionUtils.throwableOfType(error, SQLException.class).getSQLState());
         assertEquals(List.of("databasechangelog", "kept"), query(TABLES));
         assertEquals(List.of("1"), query("SELECT id FROM databasechangelog"));
+    }
+
+    @Test
+    void undoesMixedChangeSetAndExplainsHowToRunIt() throws Exception {
+        String message = assertThrows(LiquibaseException.class, () -> update("mixed.sql"))
+                .toString();
+        assertTrue(message.contains("set runInTransaction:false"), message);
+        assertEquals(List.of("databasechangelog", "kept"), query(TABLES));
+        assertEquals(List.of("1", "2"), query("SELECT id FROM databasechangelog ORDER BY id"));
     }
 
     @Test

@@ -55,8 +55,14 @@ final class PropertyDefaults implements BeanPostProcessor {
             }
             case "spring.flyway", "spring.liquibase" -> setDriver(properties);
             case "spring.sql.init" -> setInitializationMode(properties, "mode");
-            case "spring.batch.jdbc", "spring.integration.jdbc", "spring.session.jdbc" ->
+            case "spring.batch.jdbc" -> {
                 setPlatform(properties, "postgresql");
+                // Earlier versions of Spring Boot lack this property.
+                if (properties.isWritableProperty("databaseType")) {
+                    setDefault(properties, "databaseType", "POSTGRES", this::usesTarn);
+                }
+            }
+            case "spring.integration.jdbc", "spring.session.jdbc" -> setPlatform(properties, "postgresql");
             case "spring.quartz.jdbc" -> setPlatform(properties, "postgres");
             case "spring.jooq" -> setDefault(properties, "sqlDialect", "POSTGRES", this::usesTarn);
             case "spring.jpa.hibernate" ->

@@ -35,8 +35,9 @@ public final class TarnAutoConfiguration {
     }
 
     @Bean
-    static BatchDatabaseType tarnBatchDatabaseType() {
-        return new BatchDatabaseType();
+    @ConditionalOnClass(name = "com.zaxxer.hikari.HikariDataSource")
+    static ConnectionEviction tarnConnectionEviction() {
+        return new ConnectionEviction();
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +40,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -88,6 +91,20 @@ class TarnAutoConfigurationTest {
                             .size());
         }
         assertThrows(SQLException.class, () -> DriverManager.getConnection(url + ";create=false"));
+    }
+
+    @Test
+    void keepsPooledConnectionAfterUnsupportedFeature() {
+        new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(TarnAutoConfiguration.class, DataSourceAutoConfiguration.class))
+                .run(context -> {
+                    try (Connection connection =
+                            context.getBean(HikariDataSource.class).getConnection()) {
+                        assertThrows(SQLFeatureNotSupportedException.class, connection::createSQLXML);
+                        assertFalse(connection.isClosed());
+                    }
+                });
     }
 
     @Test

@@ -21,6 +21,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -73,6 +74,7 @@ public final class ColumnReader {
             Map.entry(Period.class, ColumnReader::readPeriod),
             Map.entry(LocalDate.class, ColumnReader::readDate),
             Map.entry(LocalTime.class, ColumnReader::readTime),
+            Map.entry(OffsetTime.class, ColumnReader::readOffsetTime),
             Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
             Map.entry(OffsetDateTime.class, ColumnReader::readOffsetDateTime),
             Map.entry(
@@ -222,6 +224,15 @@ public final class ColumnReader {
             case CHAR, VARCHAR, TEXT ->
                 parse(rows, column, "date", ColumnReader::parseTimestamp).toLocalDate();
             default -> throw cannotConvert("date");
+        };
+    }
+
+    /** Reads a time as UTC, which is how an {@link OffsetTime} parameter is stored. */
+    private OffsetTime readOffsetTime(Rows rows, int column) throws SQLException {
+        return switch (kind) {
+            case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
+                readOffsetDateTime(rows, column).toOffsetTime();
+            default -> readTime(rows, column).atOffset(ZoneOffset.UTC);
         };
     }
 

@@ -22,6 +22,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -128,6 +129,9 @@ public final class JavaValues {
         }
         if (value instanceof LocalTime time) {
             return ofTime(time);
+        }
+        if (value instanceof OffsetTime time) {
+            return ofTime(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime());
         }
         if (value instanceof LocalDateTime dateTime) {
             return ofTimestamp(dateTime);

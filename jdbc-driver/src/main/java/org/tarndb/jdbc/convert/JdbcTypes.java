@@ -88,7 +88,7 @@ public final class JdbcTypes {
                     Types.NCLOB -> SqlType.VARCHAR;
             case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> SqlType.BYTEA;
             case Types.DATE -> SqlType.DATE;
-            case Types.TIME -> SqlType.TIME;
+            case Types.TIME, Types.TIME_WITH_TIMEZONE -> SqlType.TIME;
             case Types.TIMESTAMP -> SqlType.TIMESTAMP;
             case Types.TIMESTAMP_WITH_TIMEZONE -> SqlType.TIMESTAMP_TZ;
             case Types.NULL, Types.OTHER, Types.JAVA_OBJECT, Types.ARRAY -> SqlType.UNKNOWN;

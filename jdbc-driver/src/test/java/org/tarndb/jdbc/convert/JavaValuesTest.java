@@ -10,6 +10,10 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
@@ -20,6 +24,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -77,6 +82,19 @@ class JavaValuesTest {
         SqlValue value = JavaValues.of(object);
         assertEquals(kind, value.type().kind());
         assertEquals(internal, value.value());
+    }
+
+    @Test
+    void offsetTimeIsConvertedToUtc() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                PreparedStatement query = connection.prepareStatement("SELECT ?::time, ?::time")) {
+            query.setObject(1, OffsetTime.parse("10:00:00.000001+02:00"));
+            query.setObject(2, OffsetTime.parse("01:00+02:00"), Types.TIME_WITH_TIMEZONE);
+            ResultSet row = query.executeQuery();
+            row.next();
+            assertEquals(OffsetTime.parse("08:00:00.000001Z"), row.getObject(1, OffsetTime.class));
+            assertEquals(OffsetTime.parse("23:00Z"), row.getObject(2, OffsetTime.class));
+        }
     }
 
     @Test

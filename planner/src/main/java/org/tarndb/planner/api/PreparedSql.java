@@ -1,8 +1,10 @@
 package org.tarndb.planner.api;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -29,9 +31,9 @@ public interface PreparedSql {
      * Returns the text of this statement with a RETURNING clause, or null unless it is an INSERT, UPDATE, DELETE or MERGE.
      * A statement that already has the clause is unchanged.
      *
-     * @param chooser selects the returned columns from the column names of the target table
+     * @param chooser selects the returned columns of the target table; if it selects none, the result is null
      */
-    default @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+    default @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
         return null;
     }
 }

@@ -3,7 +3,7 @@ package org.tarndb.planner.session;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -189,7 +189,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     @Override
-    public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+    public @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         if (!(body instanceof DmlStatement dml)) {
             return null;
@@ -203,8 +203,12 @@ final class DefaultPreparedSql implements PreparedSql {
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();
-        return chooser.apply(table.columns().stream().map(ColumnDef::name).toList()).stream()
-                .map(name -> qualifier + "." + quote(name))
+        List<ColumnDef> returned = chooser.apply(table);
+        if (returned.isEmpty()) {
+            return null;
+        }
+        return returned.stream()
+                .map(column -> qualifier + "." + quote(column.name()))
                 .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
     }
 

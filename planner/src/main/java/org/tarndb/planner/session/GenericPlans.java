@@ -6,7 +6,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.StatementShape;
@@ -19,7 +19,9 @@ import org.tarndb.planner.exec.scan.IndexOnlyScan;
 import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -73,7 +75,7 @@ final class GenericPlans {
         }
 
         @Override
-        public @Nullable String withReturning(UnaryOperator<List<String>> chooser) {
+        public @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
             return generic.withReturning(chooser);
         }
     }
