@@ -2,10 +2,12 @@ package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,6 +208,12 @@ class SmallHeapTest {
     void bulkStatementsAndTheirRecoveryNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(BulkStatements.class, "-XX:+ExitOnOutOfMemoryError", directory);
         runChild(BulkRecovery.class, "-XX:+ExitOnOutOfMemoryError", directory);
+        try (Stream<Path> segments = Files.list(directory.resolve("db/journal"))) {
+            assertTrue(segments.allMatch(segment -> segment.toFile().length() < 1024), "the large record is deleted");
+        }
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db"))) {
+            assertEquals(1, connection.createStatement().executeUpdate("INSERT INTO c VALUES (-1)"));
+        }
     }
 
     /** A program that changes tables larger than its heap, and halts immediately after its last commit. */
@@ -246,6 +255,7 @@ class SmallHeapTest {
                 rows.next();
                 assertEquals(BulkStatements.ROWS, rows.getInt(1));
                 assertEquals(0, rows.getInt(2));
+                connection.createStatement().execute("CHECKPOINT");
             }
             System.out.println("done");
         }

@@ -281,4 +281,30 @@ class BulkTransactionsTest {
             assertRows(rows(50, 150));
         }
     }
+
+    @Test
+    void replicatesTruncationAndSpilledChanges() {
+        try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, BuildOptions.DEFAULT)) {
+            cluster.write((node, load) -> {
+                execute(load, scope -> scope.schema().createIndex(node.table(), TestDatabase.indexOnB("I", true)));
+                rows(0, 500).keySet().forEach(a -> node.insert(load, a, a));
+            });
+            cluster.assertRows(rows(0, 500));
+            cluster.write((node, large) -> rows(0, 400).keySet().forEach(a -> node.delete(large, a)));
+            cluster.assertRows(rows(400, 500));
+
+            SimulatedCluster.Commit undecided = cluster.leader().prepare((node, large) -> {
+                execute(large, scope -> scope.schema().truncate(List.of(node.table())));
+                rows(450, 900).keySet().forEach(a -> node.insert(large, a, a));
+            });
+            cluster.append();
+            cluster.leader().stepDown();
+            assertEquals(ErrorCode.OUTCOME_UNKNOWN, undecided.error());
+            cluster.crash(2, 1);
+            cluster.elect(1);
+            cluster.assertRows(rows(450, 900));
+            cluster.nodes.forEach(
+                    node -> assertFalse(node.files.allFiles().toString().contains(".sort")));
+        }
+    }
 }

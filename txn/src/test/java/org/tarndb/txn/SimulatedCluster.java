@@ -40,12 +40,18 @@ final class SimulatedCluster implements AutoCloseable {
     final List<Entry> log = new ArrayList<>();
 
     final List<Node> nodes = new ArrayList<>();
+    private final DatabaseOptions options;
     private final BuildOptions buildOptions;
     private int commitIndex;
     private long term;
     private int leader;
 
     SimulatedCluster(BuildOptions buildOptions) {
+        this(DatabaseOptions.defaults(), buildOptions);
+    }
+
+    SimulatedCluster(DatabaseOptions options, BuildOptions buildOptions) {
+        this.options = options;
         this.buildOptions = buildOptions;
         UUID id = UUID.randomUUID();
         for (int i = 0; i < 3; i++) {
@@ -159,7 +165,7 @@ final class SimulatedCluster implements AutoCloseable {
         private Node(String name, SimulatedFileSystem files) {
             this.name = name;
             this.files = files;
-            this.db = new TestDatabase(files, buildOptions, this);
+            this.db = new TestDatabase(files, options, buildOptions, this);
             this.applier = db.scheduler.actor("log");
         }
 

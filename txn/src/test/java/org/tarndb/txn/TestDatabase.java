@@ -155,9 +155,9 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     /** Opens a cluster node without creating table T. */
-    TestDatabase(SimulatedFileSystem files, BuildOptions buildOptions, ReplicatedLog log) {
+    TestDatabase(SimulatedFileSystem files, DatabaseOptions options, BuildOptions buildOptions, ReplicatedLog log) {
         scheduler = new DeterministicScheduler(1);
-        database = Database.open(DIRECTORY, env(files), DatabaseOptions.defaults(), buildOptions, log);
+        database = Database.open(DIRECTORY, env(files), options, buildOptions, log);
     }
 
     private static TestDatabase withTable(TestDatabase opened, TableSpec table) {

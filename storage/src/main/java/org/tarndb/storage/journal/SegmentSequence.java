@@ -15,6 +15,7 @@ import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 /** The segments of an open journal: the completed segments and at most one that is being written. Not thread-safe. */
 final class SegmentSequence implements AutoCloseable {
     private static final int REWRITE_BYTES = 1 << 20;
+    private static final long MAX_RELEASED_BYTES = 4 << 20;
 
     private final Env env;
     private final FileSystem files;
@@ -198,6 +199,18 @@ final class SegmentSequence implements AutoCloseable {
     void releaseUpTo(long csn) {
         releasedCsn = Math.max(releasedCsn, csn);
         deleteReleased();
+        if (current == null && lastCsn <= releasedCsn && lastEnd > MAX_RELEASED_BYTES) {
+            replaceLast();
+        }
+    }
+
+    /** Starts the next segment early, so that a large released one is deleted. The next append retries after an error. */
+    private void replaceLast() {
+        try {
+            forAppend(lastCsn + 1);
+        } catch (TarnException e) {
+            return;
+        }
     }
 
     /** Returns whether a segment is open and contains no record after {@code csn}. */
