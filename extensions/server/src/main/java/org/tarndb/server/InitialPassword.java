@@ -24,6 +24,7 @@ final class InitialPassword implements AutoCloseable {
     private final Session session;
     private final @Nullable Path configuredFile;
     private volatile @Nullable Path usedFile;
+    private volatile boolean deferred;
 
     InitialPassword(Session session, @Nullable Path file) {
         this.session = session;
@@ -33,9 +34,11 @@ final class InitialPassword implements AutoCloseable {
     /** Sets the password unless there is one. Returns false if it is still missing, because this node is not the leader. */
     boolean ensure() {
         if (session.passwordVerifier(ADMINISTRATOR) != null) {
+            deferred = false;
             return true;
         }
         if ("on".equals(session.setting("in_hot_standby"))) {
+            deferred = true;
             return false;
         }
         String password = System.getenv().getOrDefault("TARN_PASSWORD", "");
@@ -43,8 +46,13 @@ final class InitialPassword implements AutoCloseable {
                 ScramVerifier.of(password.isEmpty() ? readOrGenerate() : password, Scram.randomBytes(RANDOM_BYTES));
         session.execute(
                 session.prepare("ALTER USER " + ADMINISTRATOR + " PASSWORD '" + verifier + "'"), new Parameters(0), 0);
-
+        deferred = false;
         return true;
+    }
+
+    /** Returns whether a cluster node is still waiting for the first password, and so cannot judge a login. */
+    boolean isPending() {
+        return deferred && session.passwordVerifier(ADMINISTRATOR) == null;
     }
 
     List<String> warnings() {

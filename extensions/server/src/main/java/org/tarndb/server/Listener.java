@@ -210,6 +210,10 @@ final class Listener implements Server {
 
     @Nullable
     ScramVerifier passwordVerifier(String user) {
+        if (password.isPending()) {
+            throw new TarnException(ErrorCode.NO_QUORUM, "this node has not joined its cluster yet")
+                    .withHint("A new cluster forms when all of its nodes are running.");
+        }
         return trusted.passwordVerifier(user);
     }
 

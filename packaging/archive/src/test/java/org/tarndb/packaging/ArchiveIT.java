@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.ServerSocket;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -38,6 +39,19 @@ class ArchiveIT {
                 tarn("shell", "--format", "csv", "-c", "SELECT sum(n) AS total FROM snapshot(" + location + ")"));
         assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
         tarn("check", "db");
+        int port;
+        try (ServerSocket socket = new ServerSocket(0)) {
+            port = socket.getLocalPort();
+        }
+        assertEquals(
+                "count\n2\n",
+                tarn(
+                        "shell",
+                        "db;limbo_timeout=60s;node=a;peers=a=127.0.0.1:" + port,
+                        "--format=csv",
+                        "-c",
+                        "SELECT count(*) FROM t"));
+        assertTrue(tarn("demo", "cluster", "--help").contains("--rows"));
     }
 
     private void unpack() throws Exception {

@@ -24,8 +24,8 @@ final class Clients implements AutoCloseable {
     private static final int WRITERS_PER_NODE = 2;
     private static final long TICK_MILLIS = 100;
 
-    /** Deadlocks, lock timeouts, full disks, and logins to a node that has yet to copy the users. */
-    private static final Set<String> EXPECTED = Set.of("40P01", "55P03", "53100", "58030", "28P01");
+    /** Deadlocks, lock timeouts and full disks. */
+    private static final Set<String> EXPECTED = Set.of("40P01", "55P03", "53100", "58030");
 
     private final ListAppend lists;
     private final ExecutorService threads = Executors.newCachedThreadPool();

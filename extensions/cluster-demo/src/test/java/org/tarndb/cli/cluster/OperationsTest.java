@@ -179,6 +179,7 @@ class OperationsTest {
     }
 
     @Test
+    @Tag("nightly")
     void wipedNodeCopiesDatabaseLargerThanItsHeap() throws Exception {
         int heapMegabytes = 96;
         try (LocalCluster cluster = new LocalCluster(directory, LocalCluster.QUICK_START, PATIENT)) {

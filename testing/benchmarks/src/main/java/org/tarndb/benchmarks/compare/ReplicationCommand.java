@@ -39,8 +39,8 @@ public final class ReplicationCommand extends BaseCommand {
     @Option(
             names = "--warmup",
             paramLabel = "N",
-            description = "Seconds of warm-up for each Tarn cluster (default: 20).")
-    int warmupSeconds = 20;
+            description = "Seconds of warm-up for each Tarn cluster (default: 15).")
+    int warmupSeconds = 15;
 
     @Option(names = "--rows", paramLabel = "N", description = "Rows to index (default: 300000).")
     int rows = 300_000;
@@ -189,8 +189,9 @@ public final class ReplicationCommand extends BaseCommand {
 
     private double throughput(Endpoint database, int count, int warmup) throws SQLException, InterruptedException {
         try (Writers writers = new Writers(database, insertInto(createTable(database)), count, 0)) {
-            TimeUnit.SECONDS.sleep(warmup);
             await("the writers", writers::areConnected);
+            await("the first commit", writers.nextCommit());
+            TimeUnit.SECONDS.sleep(warmup);
             return rateDuring(writers, () -> TimeUnit.SECONDS.sleep(seconds));
         }
     }
