@@ -101,6 +101,11 @@ class DemoTest {
     }
 
     @Test
+    void runsOnLsmEngine() throws IOException {
+        runDemo("--engine=lsm");
+    }
+
+    @Test
     void resumesBuildAfterCrash() throws IOException {
         runDemo("--crash");
         assertTrue(output.contains("writes were acknowledged before the crash"), output);
@@ -140,6 +145,7 @@ class DemoTest {
                 "--writers 1.5",
                 "--seconds -1",
                 "--rate -5",
+                "--engine vinyl",
                 "--duplicates 5",
                 "--duplicates 91%",
                 "--duplicates -1%",

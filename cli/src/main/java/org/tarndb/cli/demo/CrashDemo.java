@@ -15,10 +15,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
-import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Faults;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.OrderIndex;
@@ -53,40 +51,27 @@ final class CrashDemo {
         this.console = console;
     }
 
-    /** Runs the scenario on the database at {@code url}, or in a temporary directory if the URL is null. */
-    RunResult run(@Nullable String url) throws SQLException, IOException, InterruptedException {
-        try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            Target target =
-                    Target.tarn(url == null ? "jdbc:tarn:" + directory.path().resolve("db") : url);
-            Path ledgerFile = directory.path().resolve("ledger");
-            for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-                runAndKillChild(target, ledgerFile);
-                Ledger ledger = Ledger.replay(orders, ledgerFile);
-                console.println(
-                        "Reopening the database; %,d writes were acknowledged before the crash", ledger.commitCount());
-                long startNanos = System.nanoTime();
-                try (Connection connection = target.connect()) {
-                    Console.ProgressBar bar = console.startProgress(INDEX.indexName());
-                    boolean resumed = awaitResumedBuild(connection, bar);
-                    double millis = (System.nanoTime() - startNanos) / 1e6;
-                    if (resumed) {
-                        bar.complete(millis);
-                        console.println("The build resumed automatically.");
-                    } else {
-                        bar.finish("no build to resume");
-                    }
-                    Verifier.Result verification = Verifier.verify(target, ledger, List.of(INDEX));
-                    if (resumed || !verification.problems().isEmpty()) {
-                        return new RunResult(
-                                target.name(),
-                                INDEX.indexName(),
-                                millis,
-                                0,
-                                false,
-                                null,
-                                Faults.Counts.NONE,
-                                verification);
-                    }
+    RunResult run(Target target, Path ledgerFile) throws SQLException, IOException, InterruptedException {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            runAndKillChild(target, ledgerFile);
+            Ledger ledger = Ledger.replay(orders, ledgerFile);
+            console.println(
+                    "Reopening the database; %,d writes were acknowledged before the crash", ledger.commitCount());
+            long startNanos = System.nanoTime();
+            try (Connection connection = target.connect()) {
+                Console.ProgressBar bar = console.startProgress(INDEX.indexName());
+                boolean resumed = awaitResumedBuild(connection, bar);
+                double millis = (System.nanoTime() - startNanos) / 1e6;
+                if (resumed) {
+                    bar.complete(millis);
+                    console.println("The build resumed automatically.");
+                } else {
+                    bar.finish("no build to resume");
+                }
+                Verifier.Result verification = Verifier.verify(target, ledger, List.of(INDEX));
+                if (resumed || !verification.problems().isEmpty()) {
+                    return new RunResult(
+                            target.name(), INDEX.indexName(), millis, 0, false, null, Faults.Counts.NONE, verification);
                 }
             }
         }

@@ -1,11 +1,13 @@
 package org.tarndb.cli.demo;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Console;
+import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
@@ -44,6 +46,13 @@ public final class DemoCommand extends BaseCommand {
     boolean crash;
 
     @Option(
+            names = "--engine",
+            paramLabel = "lsm|memory",
+            description = "Storage engine (default: lsm on disk, otherwise memory).")
+    @Nullable
+    String engine;
+
+    @Option(
             names = "--url",
             paramLabel = "URL",
             description = "Database to use (default: a temporary one). Replaces the table tarn_demo.orders.")
@@ -55,6 +64,7 @@ public final class DemoCommand extends BaseCommand {
         options.validate(this);
         require(options.writers > 0, "--writers must be at least 1");
         require(!crash || faults == null, "--crash cannot be combined with --sync-failures");
+        require(engine == null || List.of("lsm", "memory").contains(engine), "--engine must be lsm or memory");
         if (url != null) {
             require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");
             require(!crash || !url.startsWith(MEMORY_PREFIX), "--crash requires a database on disk");
@@ -63,14 +73,25 @@ public final class DemoCommand extends BaseCommand {
         Console console = console();
         console.println("Generating TPC-H data at scale factor %s", options.scale);
         Orders orders = new Orders(options.scale);
-        List<RunResult> results =
-                crash ? List.of(new CrashDemo(options, orders, console).run(url)) : buildIndexes(orders, console);
-        return Report.write(results, orders, options, console);
+        try (TemporaryDirectory directory = TemporaryDirectory.create()) {
+            Target target = Target.tarn(databaseUrl(directory.path().resolve("db")));
+            List<RunResult> results = crash
+                    ? List.of(new CrashDemo(options, orders, console)
+                            .run(target, directory.path().resolve("ledger")))
+                    : buildIndexes(target, orders, console);
+            return Report.write(results, orders, options, console);
+        }
     }
 
-    private List<RunResult> buildIndexes(Orders orders, Console console)
+    private String databaseUrl(Path directory) {
+        boolean onDisk = crash || ("lsm".equals(engine) && faults == null);
+        String address = url != null ? url : onDisk ? "jdbc:tarn:" + directory : MEMORY_PREFIX;
+        return sharedUrl(address) + (engine == null ? "" : ";default_engine=" + engine);
+    }
+
+    private List<RunResult> buildIndexes(Target target, Orders orders, Console console)
             throws SQLException, IOException, InterruptedException {
-        Target target = Target.tarn(sharedUrl(url == null ? MEMORY_PREFIX : url));
+
         if (faults != null) {
             FaultyJournal.install(memoryName(target.url()), faults);
         }

@@ -359,6 +359,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitAnalyze(TarnParser.AnalyzeContext context) {
         return new Analyze(
+                context.VACUUM() != null,
                 context.analyzeTarget().stream()
                         .map(target -> new Analyze.Target(
                                 name(target.qualifiedName()),

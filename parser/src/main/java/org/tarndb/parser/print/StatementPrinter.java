@@ -279,7 +279,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitAnalyze(Analyze node) {
-        return out.add("ANALYZE")
+        return out.add(node.vacuum() ? "VACUUM" : "ANALYZE")
                 .clause(" ", node.targets(), target -> out.name(target.table()).names(target.columns()));
     }
 

@@ -109,7 +109,6 @@ final class DefaultNamedStatement implements NamedStatement {
         }
         return switch (plan.command()) {
             case "START TRANSACTION" -> spelling("START", "START TRANSACTION", "BEGIN");
-            case "ANALYZE" -> spelling("VACUUM", "VACUUM", "ANALYZE");
             case "SET", "SET SCHEMA", "SET TRANSACTION" -> spelling("RESET", "RESET", "SET");
             case "ROLLBACK TO SAVEPOINT" -> "ROLLBACK";
             case "RELEASE SAVEPOINT" -> "RELEASE";

@@ -343,7 +343,8 @@ public final class DefaultSession implements Session {
     }
 
     /**
-     * Pins the runs that a statement and its result may read. A command without a result reads only in transactions, which have their own pins, and must not hold disk space while it waits for an index build or a compaction.
+     * Pins the runs that a statement and its result may read. A command without a result reads only in
+     * transactions, which have their own pins. It must not hold disk space while it waits for a build or a compaction.
      */
     private Pin pinFor(DefaultPreparedSql prepared) {
         return prepared.kind() == StatementKind.COMMAND

@@ -7,7 +7,7 @@ import org.tarndb.planner.api.Rows;
 
 /** Rows that take their values from other rows. Subclasses decide how to advance and close them. */
 abstract class ForwardingRows implements Rows {
-    final Rows source;
+    Rows source;
 
     ForwardingRows(Rows source) {
         this.source = source;

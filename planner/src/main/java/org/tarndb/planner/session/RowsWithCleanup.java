@@ -1,10 +1,12 @@
 package org.tarndb.planner.session;
 
+import java.util.List;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Rows;
 
 /** Rows that run a cleanup action when they are exhausted or closed. */
 final class RowsWithCleanup extends ForwardingRows {
-    private final Runnable cleanup;
+    private Runnable cleanup;
     private final boolean closeOnError;
 
     /**
@@ -39,6 +41,9 @@ final class RowsWithCleanup extends ForwardingRows {
             source.close();
         } finally {
             cleanup.run();
+            // An application may keep a closed result. It must not retain the version and its memtables.
+            source = new ListRows(source.columns(), List.of());
+            cleanup = () -> {};
         }
     }
 }

@@ -67,6 +67,7 @@ final class MonitoringViews {
                 transactions(),
                 locks(),
                 metrics(),
+                storage(),
                 limbo(),
                 cluster());
     }
@@ -212,6 +213,53 @@ final class MonitoringViews {
                     id == null ? null : id.toString()));
         }
         return rows;
+    }
+
+    private VirtualTable storage() {
+        List<Column> columns = List.of(
+                text("table_schema"),
+                text("table_name"),
+                text("index_name"),
+                text("engine"),
+                bigint("entries"),
+                bigint("memory_bytes"),
+                bigint("disk_bytes"),
+                bigint("layers"),
+                bigint("runs"),
+                bigint("damaged_runs"),
+                bigint("tombstones"),
+                bigint("compaction_debt_bytes"));
+        return new VirtualTable("tarn_storage", columns, context -> {
+            List<@Nullable Object[]> rows = new ArrayList<>();
+            if (database != null) {
+                for (NamedStore named : NamedStore.allOf(database.confirmedVersion())) {
+                    if (InformationSchema.authorizer(context)
+                            .owns(ObjectAddress.table(named.table().id()))) {
+                        rows.add(storageRow(named, database.stores().engineOf(named.table())));
+                    }
+                }
+            }
+            return rows;
+        });
+    }
+
+    private static @Nullable Object[] storageRow(NamedStore named, TableEngine engine) {
+        StoreStatus status = StoreStatus.of(named.store());
+        IndexEntries index = named.index();
+        return new @Nullable Object[] {
+            named.table().name().schema(),
+            named.table().name().name(),
+            index == null ? null : index.index().name(),
+            engine.sqlName(),
+            named.store().size(),
+            status.heapBytes(),
+            status.diskBytes(),
+            (long) status.layers(),
+            (long) status.runs(),
+            (long) status.damagedRuns(),
+            status.tombstones(),
+            status.compactionDebtBytes()
+        };
     }
 
     private VirtualTable limbo() {

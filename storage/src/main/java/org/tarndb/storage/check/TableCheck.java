@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Supplier;
+import net.jpountz.xxhash.XXHash64;
+import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -12,6 +15,8 @@ import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -23,7 +28,7 @@ import org.tarndb.storage.version.TableVersion;
  * A consistency check of one table in one database version. It verifies that:
  *
  * <ul>
- *   <li>all trees are structurally valid;
+ *   <li>all trees are structurally valid, and all runs have valid checksums, key order and Bloom filters;
  *   <li>each row is well formed, is stored under its primary key and satisfies NOT NULL constraints;
  *   <li>each index contains exactly the entries derived from the rows, up to the build cursor during a build;
  *   <li>unique indexes contain no duplicates;
@@ -34,6 +39,7 @@ import org.tarndb.storage.version.TableVersion;
  */
 public final class TableCheck {
     private static final int ROWS_BETWEEN_CHECKS = 1024;
+    private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
 
     private final TableDef table;
     private final DatabaseVersion database;
@@ -62,21 +68,35 @@ public final class TableCheck {
 
     private List<CheckResult> run() {
         List<CheckResult> results = new ArrayList<>();
-        results.add(checkRows());
+        results.add(reportCorruption(table.name().toString(), "rows", this::checkRows));
         for (IndexEntries index : table.entries()) {
-            results.add(checkIndex(index));
+            results.add(reportCorruption(index.index().name(), "index", () -> checkIndex(index)));
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.isActive()) {
-                results.add(ReferenceCheck.check(database, table, version.rows(), key, cancellation));
+                results.add(reportCorruption(
+                        key.name(),
+                        "foreign key",
+                        () -> ReferenceCheck.check(database, table, version.rows(), key, cancellation)));
             }
         }
         return results;
     }
 
+    private static CheckResult reportCorruption(String object, String kind, Supplier<CheckResult> check) {
+        try {
+            return check.get();
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            return new CheckResult(e.primaryMessage(), object, 0, kind + "; unreadable");
+        }
+    }
+
     private CheckResult checkRows() {
         Problems problems = new Problems();
-        checkStructure(version.rows(), problems);
+        checkStructure(version.rows(), null, problems);
         Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
         long count = 0;
         while (rows.next()) {
@@ -116,9 +136,12 @@ public final class TableCheck {
         if (def.isActive() && !indexVersion.isComplete()) {
             problems.add("index is active but incomplete");
         }
-        checkStructure(indexVersion.entries(), problems);
+        checkStructure(indexVersion.entries(), index.codec(), problems);
         if (areReadable(index, indexVersion.entries(), problems)) {
-            compare(index, indexVersion, problems);
+            // Looking up each row's entry would read a block per row, so do that only to describe a mismatch.
+            if (!indexVersion.entries().hasRuns() || !haveSameDigest(index, indexVersion)) {
+                compare(index, indexVersion, problems);
+            }
             if (def.unique()) {
                 findDuplicates(index, indexVersion.entries(), problems);
             }
@@ -130,13 +153,42 @@ public final class TableCheck {
     /** Returns whether every entry can be split into an index key and a row key, as the other checks require. */
     private boolean areReadable(IndexEntries index, SortedStore entries, Problems problems) {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
+        long count = 0;
         while (cursor.next()) {
+            count = countAndCheckCancellation(count);
             if (!isReadable(index, cursor.key())) {
                 problems.add("entry " + HexFormat.of().formatHex(cursor.key()) + " is malformed");
                 return false;
             }
         }
+        if (count != entries.size()) {
+            problems.add("expected " + entries.size() + " entries, found " + count);
+        }
         return true;
+    }
+
+    /** Compares order-independent sums of 64-bit hashes of the expected and the actual entries. */
+    private boolean haveSameDigest(IndexEntries index, IndexVersion indexVersion) {
+        long difference = 0;
+        long count = 0;
+        Cursor<byte[]> rows = version.rows().cursor(KeyRange.all());
+        while (rows.next() && indexVersion.cursor().covers(rows.key())) {
+            count = countAndCheckCancellation(count);
+            if (!table.layout().isWellFormed(rows.value())) {
+                return false;
+            }
+            byte[] entry = index.entry(rows.value(), rows.key());
+            difference += entry == null ? 0 : hash(entry, index.value(rows.value()));
+        }
+        for (Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all()); entries.next(); ) {
+            count = countAndCheckCancellation(count);
+            difference -= hash(entries.key(), entries.value());
+        }
+        return difference == 0;
+    }
+
+    private static long hash(byte[] key, byte[] value) {
+        return HASH.hash(key, 0, key.length, HASH.hash(value, 0, value.length, 0));
     }
 
     private boolean isReadable(IndexEntries index, byte[] entry) {
@@ -185,6 +237,7 @@ public final class TableCheck {
     private void findOrphanEntries(IndexEntries index, IndexVersion indexVersion, Problems problems) {
         Cursor<byte[]> entries = indexVersion.entries().cursor(KeyRange.all());
         while (entries.next()) {
+            cancellation.throwIfCancelled();
             byte[] rowKey = index.rowKey(entries);
             byte[] row = version.rows().get(rowKey);
             if (row == null
@@ -201,6 +254,7 @@ public final class TableCheck {
         Cursor<byte[]> cursor = entries.cursor(KeyRange.all());
         byte[] last = null;
         while (cursor.next()) {
+            cancellation.throwIfCancelled();
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
             if (last != null && Arrays.equals(last, key) && index.mustBeUnique(key)) {
                 problems.add("duplicate key " + index.describe(key));
@@ -209,8 +263,9 @@ public final class TableCheck {
         }
     }
 
-    private static void checkStructure(SortedStore tree, Problems problems) {
-        String problem = tree.firstProblem();
+    private void checkStructure(SortedStore store, @Nullable KeyCodec indexKey, Problems problems) {
+        store.runs().forEach(run -> run.verify(indexKey, cancellation::throwIfCancelled));
+        String problem = store.firstProblem();
         if (problem != null) {
             problems.add("invalid tree structure: " + problem);
         }

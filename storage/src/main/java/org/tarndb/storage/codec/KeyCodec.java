@@ -128,6 +128,18 @@ public final class KeyCodec {
         return offset;
     }
 
+    /** Returns whether the bytes are exactly one key with all of its parts. Accepts any bytes. */
+    public boolean isComplete(byte[] bytes) {
+        int offset = 0;
+        for (KeyPart part : parts) {
+            if (offset >= bytes.length) {
+                return false;
+            }
+            offset = skip(part, bytes, offset);
+        }
+        return offset == bytes.length;
+    }
+
     /** Decodes a key into values in internal form. See {@link SqlType#hasLosslessKey}. */
     public @Nullable Object[] decode(byte[] bytes) {
         @Nullable Object[] values = new @Nullable Object[parts.length];
@@ -151,12 +163,13 @@ public final class KeyCodec {
             return offset + width;
         }
         int mask = part.descending() ? 0xFF : 0;
-        while (true) {
+        while (offset + 1 < bytes.length) {
             if (((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
                     && ((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.END) {
                 return offset;
             }
         }
+        return bytes.length + 1; // The part is truncated.
     }
 
     static @Nullable Object decode(KeyPart part, byte[] key, int from, int to) {

@@ -41,6 +41,9 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Less disk space than this is not worth an additional manifest. */
     private static final long MIN_RECLAIMED_BYTES = 256 << 10;
 
+    /** A checkpoint copies a changed memory table, but adds only a layer to an LSM table. */
+    private static final int LSM_COST_DIVISOR = 4;
+
     private final StoreManager stores;
     private final @Nullable CheckpointStore checkpoints;
     private final Compactor compactor;
@@ -206,6 +209,12 @@ public final class StoreMaintenance implements AutoCloseable {
         latestCheckpoint()
                 .ifPresent(latest -> checkpointedBytes =
                         StorageUsage.of(stores, latest.version()).diskBytes());
+    }
+
+    /** Estimates the cost of the next checkpoint in bytes, which determines how large the journal may grow. */
+    public long checkpointCostBytes() {
+        long totalBytes = latestCheckpoint().map(Checkpoint::sizeBytes).orElse(0L);
+        return totalBytes - checkpointedBytes + checkpointedBytes / LSM_COST_DIVISOR;
     }
 
     /** Returns whether a checkpoint would free much disk space, as after DROP TABLE. Thread-safe. */

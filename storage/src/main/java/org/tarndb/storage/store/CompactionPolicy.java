@@ -15,7 +15,7 @@ final class CompactionPolicy {
     private static final int MAX_LAYERS = 8;
 
     /** All layers are merged when there is one obsolete entry for this many live ones. */
-    private static final int LIVE_PER_OBSOLETE = 3;
+    private static final int LIVE_PER_OBSOLETE = 4;
 
     /** Skipping this many tombstones takes about as long as the smallest dump and compaction. */
     private static final long MIN_SKIPPED_TOMBSTONES = 1 << 19;

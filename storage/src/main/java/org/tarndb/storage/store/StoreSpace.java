@@ -83,18 +83,20 @@ public final class StoreSpace {
         if (!isOnDisk() || store.heapBytes() == 0) {
             return;
         }
-        store.representation = store.representation.advanced(KeyRange.all()).frozen();
-        dumpFrozen(store, cancellationCheck);
-        for (Compaction next; (next = Compaction.plan(store, this, List.of(), false)) != null; ) {
+        SortedStore spilled =
+                new SortedStore(store.representation.advanced(KeyRange.all()).frozen(), store.size());
+        dumpFrozen(spilled, cancellationCheck);
+        for (Compaction next; (next = Compaction.plan(spilled, this, List.of(), false)) != null; ) {
             try (Compaction compaction = next) {
                 while (!compaction.isFinished()) {
                     cancellationCheck.run();
                     if (compaction.step()) {
-                        compaction.install(List.of(store));
+                        compaction.install(List.of(spilled));
                     }
                 }
             }
         }
+        store.representation = spilled.representation;
     }
 
     /** Replaces the store's frozen memtables with runs, and returns their number. */

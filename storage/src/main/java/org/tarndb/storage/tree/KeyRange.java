@@ -21,6 +21,13 @@ public record KeyRange(byte @Nullable [] from, boolean fromInclusive, byte @Null
         return new KeyRange(prefix, true, successorOfPrefix(prefix), false);
     }
 
+    /** Returns the prefix if this is the range of all keys with a prefix, and otherwise null. */
+    public byte @Nullable [] asPrefix() {
+        return from != null && fromInclusive && !toInclusive && Arrays.equals(to, successorOfPrefix(from))
+                ? from
+                : null;
+    }
+
     /** Returns the smallest key greater than all keys with the prefix, or null if the prefix is all 0xFF bytes. */
     public static byte @Nullable [] successorOfPrefix(byte[] prefix) {
         for (int end = prefix.length; end > 0; end--) {

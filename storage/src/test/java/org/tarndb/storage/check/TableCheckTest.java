@@ -14,9 +14,14 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -74,7 +79,23 @@ class TableCheckTest {
     private static List<CheckResult> check(@Nullable TableVersion table) {
         DatabaseVersion version =
                 DatabaseVersion.empty().withCatalog(Catalog.empty().withTable(TABLE));
-        return TableCheck.check(table == null ? version : version.withTable(1, table), TABLE, Cancellation.never());
+        if (table == null) {
+            return TableCheck.check(version, TABLE, Cancellation.never());
+        }
+        List<CheckResult> results = TableCheck.check(version.withTable(1, table), TABLE, Cancellation.never());
+        assertEquals(results, TableCheck.check(version.withTable(1, inRuns(table)), TABLE, Cancellation.never()));
+        return results;
+    }
+
+    private static TableVersion inRuns(TableVersion table) {
+        StoreSpace space = StoreManager.inMemory(
+                        new SimulatedFileSystem().env(1), new StorageOptions(TableEngine.LSM, 1, 1))
+                .diskSpace(null);
+        TableVersion copy = table.withRows(space.copy(table.rows(), () -> {}));
+        for (IndexVersion index : table.indexes()) {
+            copy = copy.withIndex(index.withEntries(space.copy(index.entries(), () -> {})));
+        }
+        return copy;
     }
 
     private static void assertProblem(String object, String problem, @Nullable TableVersion table) {

@@ -21,12 +21,14 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -162,6 +164,21 @@ class RunTest {
     void hashesWithXxh64() {
         assertEquals(0xEF46DB3751D8E999L, BloomFilter.hash(new byte[0], 0, 0));
         assertEquals(0x44BC2CF5AD770999L, BloomFilter.hash(new byte[] {0, 'a', 'b', 'c'}, 1, 4));
+    }
+
+    @Test
+    void interruptDoesNotCloseFile(@TempDir Path path) {
+        RunDirectory local = new RunDirectory(FileSystem.local(), path, null, new BlockCache(1));
+        try (RunWriter writer = new RunWriter(local, null, () -> 1)) {
+            writer.add(key(1), 0, Integer.BYTES, key(2));
+            Run run = writer.finish().get(0);
+            Thread.currentThread().interrupt();
+            assertArrayEquals(key(2), run.get(key(1)));
+            assertTrue(Thread.interrupted());
+            assertArrayEquals(key(2), run.get(key(1)));
+        } finally {
+            local.close(List.of());
+        }
     }
 
     @Test

@@ -93,9 +93,7 @@ public final class Checkpointer implements MaintenanceScheduler {
         this.pipeline = pipeline;
         this.maintenance = maintenance;
         this.journal = journal;
-        this.trigger = new CheckpointTrigger(
-                journalBytes,
-                maintenance.latestCheckpoint().map(Checkpoint::sizeBytes).orElse(0L));
+        this.trigger = new CheckpointTrigger(journalBytes, maintenance.checkpointCostBytes());
         this.throttle = new WriteThrottle(env, this::retryNow);
         this.timeSlice = new TimeSlice(env, () -> pipeline.tip().csn());
         this.retryNanos = env.clock().nanoTime();
@@ -325,7 +323,7 @@ public final class Checkpointer implements MaintenanceScheduler {
             Checkpoint checkpoint = maintenance.checkpoint(
                     state.version(), CheckpointProperties.of(state).encode(), this::pace);
             journal.releaseUpTo(checkpoint.csn());
-            trigger.onSuccess(checkpoint.sizeBytes());
+            trigger.onSuccess(maintenance.checkpointCostBytes());
         } catch (RuntimeException | Error e) {
             trigger.onFailure(journal.sizeBytes());
             throw e;

@@ -64,14 +64,14 @@ final class VersionTableView implements TableView {
                 entries,
                 version.rows(),
                 changes,
-                activeEntries(index).cursor(range, descending),
+                entryCursor(index, range, descending),
                 own.cursor(range, descending),
                 descending);
     }
 
     @Override
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
-        Cursor<byte[]> versionEntries = activeEntries(index).cursor(range, descending);
+        Cursor<byte[]> versionEntries = entryCursor(index, range, descending);
         if (changes.isEmpty()) {
             return new PlainRowCursor(versionEntries);
         }
@@ -115,6 +115,15 @@ final class VersionTableView implements TableView {
     @Override
     public long estimate(IndexDef index, KeyRange range) {
         return activeEntries(index).estimate(range);
+    }
+
+    /** Uses the Bloom filters if the range fixes every key column by equality. */
+    private Cursor<byte[]> entryCursor(IndexDef index, KeyRange range, boolean descending) {
+        SortedStore entries = activeEntries(index);
+        byte[] key = entries.hasRuns() && !descending ? range.asPrefix() : null;
+        return key != null && table.indexCodec(index).isComplete(key)
+                ? entries.lookup(key)
+                : entries.cursor(range, descending);
     }
 
     private SortedStore activeEntries(IndexDef index) {

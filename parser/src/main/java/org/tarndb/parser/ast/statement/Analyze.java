@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
 /** {@code {ANALYZE | VACUUM} [table [(columns)], ...]}. */
-public record Analyze(List<Target> targets, Position position) implements Statement {
+public record Analyze(boolean vacuum, List<Target> targets, Position position) implements Statement {
     public Analyze {
         targets = List.copyOf(targets);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -38,7 +39,9 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
@@ -148,15 +151,23 @@ public final class DdlPlanner {
         return Command.of("CREATE EXTENSION", session -> {});
     }
 
-    /**
-     * Plans ANALYZE or VACUUM, which only validate names. Statistics are read from the B+trees, and the JVM frees old
-     * versions.
-     */
+    /** Plans VACUUM, which compacts the user's tables, or ANALYZE, which only validates names. */
     private static CommandPlan analyze(Analyze node) {
-        return Command.of("ANALYZE", session -> {
+        return Command.of(node.vacuum() ? "VACUUM" : "ANALYZE", session -> {
+            Set<Long> ids = new HashSet<>();
             for (Analyze.Target target : node.targets()) {
                 SchemaObject table = DdlContext.names(session).requireRelation(target.table());
                 target.columns().forEach(column -> NameResolver.requireColumn(table, column));
+                ids.add(table.id());
+            }
+            if (node.vacuum()) {
+                Authorizer user = session.authorizer();
+                session.database().dump();
+                session.database()
+                        .compact(
+                                table -> (ids.isEmpty() || ids.contains(table.id()))
+                                        && user.owns(ObjectAddress.table(table.id())),
+                                session.cancellation());
             }
         });
     }

@@ -63,13 +63,13 @@ final class DdlScript {
         DdlScript script = new DdlScript(catalog, object -> !object.name().isTemporary());
         script.addSchemas();
         script.addDefinitions();
+        script.addTableOptions();
         script.addData(sequences);
         script.addIndexesAndForeignKeys();
         script.addComments(address -> address.kind() == ObjectKind.SCHEMA || script.objects.containsKey(address.id()));
         script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
-        // Options come last, so that loading does not retain history.
-        script.addTableOptions();
+        // Properties come last, so that loading does not retain history.
         catalog.properties()
                 .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));
         return script.statements;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -16,13 +17,15 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Statistics read directly from the B+trees during planning: row counts, range sizes and sampled duplicate counts. Each
+ * Statistics read directly from the stores during planning: row counts, range sizes and sampled duplicate counts. Each
  * instance caches its results for one statement and is not thread-safe.
  */
 public final class TableStatistics {
@@ -73,7 +76,19 @@ public final class TableStatistics {
     /** Returns the number of rows in a range of an index, or of the primary key if {@code index} is null. */
     public double rows(TableDef table, @Nullable IndexDef index, KeyRange range) {
         TableView rows = view(table);
-        return index == null ? rows.estimate(range) : rows.estimate(index, range);
+        return unlessCorrupted(() -> index == null ? rows.estimate(range) : rows.estimate(index, range));
+    }
+
+    /** Guesses one row if an estimate needs a damaged block, which the statement itself may never read. */
+    private static double unlessCorrupted(DoubleSupplier estimate) {
+        try {
+            return estimate.getAsDouble();
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            return 1;
+        }
     }
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
@@ -146,7 +161,7 @@ public final class TableStatistics {
         PrefixKey key = new PrefixKey(table.id(), index == null ? -1 : index.id(), parts);
         Double estimate = rowsPerValue.get(key);
         if (estimate == null) {
-            estimate = sample(table, index, parts);
+            estimate = unlessCorrupted(() -> sample(table, index, parts));
             rowsPerValue.put(key, estimate);
         }
         return estimate;

@@ -1,0 +1,468 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.storage.env.SimulatedFileSystem.ALWAYS;
+
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.planner.session.DatabaseRegistry;
+import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.YieldingFileSystem;
+import org.tarndb.storage.version.NamedStore;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.check.CheckReport;
+import org.tarndb.txn.check.DirectoryCheck;
+
+/** Tests the LSM engine through SQL, on simulated files and with the background thread under the test's control. */
+class LsmEngineTest {
+    private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
+    private static final AtomicInteger NAMES = new AtomicInteger();
+
+    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private DeterministicScheduler scheduler;
+    private Database database;
+    private Connection connection;
+    private String url;
+
+    @BeforeEach
+    void createTable() throws SQLException {
+        open("memtable_size=64KB");
+        run("CREATE TABLE t (id int PRIMARY KEY, v int UNIQUE, pad text)");
+    }
+
+    private void open(String properties) throws SQLException {
+        scheduler = new DeterministicScheduler(1);
+        Env env = new Env(new YieldingFileSystem(files, scheduler), scheduler, scheduler, scheduler, Entropy.system());
+        String name = "lsm" + NAMES.incrementAndGet();
+        DatabaseRegistry.registerInMemory(
+                name, (address, options) -> database = Database.open(DIRECTORY, env, options));
+        url = "jdbc:tarn:mem:" + name + ";keep_open=false;cache_size=32KB;" + properties;
+        connection = DriverManager.getConnection(url);
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        files.clearFaults();
+        background().release();
+        connection.close();
+        scheduler.close();
+        assertEquals(0, files.openHandles());
+    }
+
+    private void reopen(SimulatedFileSystem state) throws SQLException {
+        close();
+        files = state;
+        open("memtable_size=64KB");
+    }
+
+    private Actor background() {
+        return scheduler.background("tarn-checkpoint");
+    }
+
+    private void run(String... statements) throws SQLException {
+        for (String sql : statements) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+            scheduler.runUntilIdle();
+        }
+    }
+
+    private List<String> column(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            List<String> values = new ArrayList<>();
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+            return values;
+        }
+    }
+
+    private long number(String sql) throws SQLException {
+        return Long.parseLong(column(sql).get(0));
+    }
+
+    private String status(String name) throws SQLException {
+        return column("SELECT " + name
+                        + " FROM information_schema.tarn_storage WHERE table_name = 't' AND index_name IS NULL")
+                .get(0);
+    }
+
+    private long metric(String name) {
+        return database.metrics().find(name).value().getAsLong();
+    }
+
+    /** Inserts rows in transactions of 50. */
+    private void load(int from, int to) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO t SELECT i, i, md5(i::text) || md5((-i)::text) FROM generate_series(?::int, ?::int) i")) {
+            for (int first = from; first < to; first += 50) {
+                insert.setInt(1, first);
+                insert.setInt(2, first + 49);
+                insert.execute();
+                scheduler.runUntilIdle();
+            }
+        }
+    }
+
+    private List<Path> runs() {
+        return files.allFiles().stream()
+                .filter(path -> path.toString().endsWith(".run"))
+                .toList();
+    }
+
+    private void assertRows(long count) throws SQLException {
+        assertEquals(count, number("SELECT count(pad) FROM t"));
+        assertEquals(Set.of("OK"), Set.copyOf(column("CHECK TABLE t")));
+    }
+
+    private void assertNoObsoleteRuns() {
+        scheduler.runUntilIdle();
+        assertEquals(metric("lsm.runs"), runs().size());
+    }
+
+    private SQLException assertFails(String state, Executable action) {
+        SQLException e = assertThrows(SQLException.class, action);
+        assertEquals(state, e.getSQLState(), e::toString);
+        return e;
+    }
+
+    @Test
+    void changesEngineAndKeepsItAfterReopening() throws SQLException {
+        load(0, 1000);
+        assertEquals("lsm", status("engine"));
+        assertFails("22023", () -> run("ALTER TABLE t SET (engine = 'vinyl')"));
+        run("ALTER TABLE t SET (engine = 'memory')", "DELETE FROM t WHERE id < 10");
+        assertEquals("0", status("runs"));
+        reopen(files.crash(1));
+        assertEquals("memory 0", status("engine || ' ' || runs"));
+        assertTrue(column("SHOW CREATE TABLE t").toString().contains("engine = 'memory'"));
+        run("ALTER TABLE t SET (engine = DEFAULT)");
+        assertEquals("0", status("memory_bytes"));
+        assertRows(990);
+        close();
+        open("default_engine=memory;memory_limit=100KB");
+        assertFails("53200", () -> run("ALTER TABLE t SET (engine = 'memory')"));
+        assertEquals("lsm", status("engine"));
+        run("DROP TABLE t", "CREATE TABLE t (id int)");
+        reopen(files);
+        assertEquals("memory", status("engine"));
+    }
+
+    @Test
+    void writesSequentialDataOnceAndOpensWithoutReadingIt() throws SQLException {
+        run("ALTER TABLE t DROP CONSTRAINT t_v_key", "ALTER TABLE t DROP CONSTRAINT t_pkey");
+        load(0, 3000);
+        assertEquals("1", status("layers"));
+        assertEquals(metric("lsm.disk.size"), metric("lsm.written"));
+        run("CHECKPOINT");
+        SimulatedFileSystem unreadable = files.crash(1);
+        unreadable.fail(Operation.OPEN, "**.run", 0, ALWAYS, Fault.IO_ERROR);
+        reopen(unreadable);
+        run("INSERT INTO t VALUES (1, 1, '')", "CREATE TABLE small AS SELECT 1 a", "CHECKPOINT");
+        assertEquals(0, metric("lsm.written"));
+        reopen(files.crash(2));
+        assertRows(3001);
+    }
+
+    @Test
+    void maintainsIndexesAndFindsKeysInRuns() throws SQLException {
+        run("ALTER TABLE t ADD n numeric, ADD s text", "CREATE UNIQUE INDEX ns ON t (n, s DESC, v) NULLS NOT DISTINCT");
+        load(0, 500);
+        run("UPDATE t SET n = 2.0, s = 'ab' WHERE id < 3", "UPDATE t SET v = NULL WHERE id = 9", "VACUUM");
+        run("BEGIN", "UPDATE t SET v = -1 WHERE id = 7", "UPDATE t SET v = -2 WHERE id = 7", "COMMIT");
+        database.dump();
+        assertEquals(List.of("-2"), column("SELECT v FROM t WHERE v IN (7, -1, -2)"));
+        assertFails("23505", () -> run("INSERT INTO t (id) VALUES (1000)"));
+        run("ALTER TABLE t DROP CONSTRAINT t_v_key");
+        assertEquals(List.of("1"), column("SELECT id FROM t WHERE n = 2 AND s = 'ab' AND v = 1"));
+        for (String condition :
+                List.of("", " AND s = 'ab'", " AND s LIKE 'a%'", " AND s = 'ab' AND v >= -5", " ORDER BY s, v DESC")) {
+            assertEquals(3, column("SELECT id FROM t WHERE n = 2" + condition).size(), condition);
+        }
+        assertRows(500);
+    }
+
+    @Test
+    void openResultKeepsItsRunsUntilClosed() throws SQLException {
+        load(0, 3000);
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT id, pad FROM t ORDER BY id")) {
+            for (int id = 0; id < 3000; id++) {
+                assertTrue(rows.next());
+                assertEquals(id, rows.getInt(1));
+                if (id % 1000 == 0) {
+                    run("DELETE FROM t WHERE id % 3 = " + id / 1000, "VACUUM t");
+                }
+            }
+        }
+        scheduler.runUntilIdle();
+        assertEquals(List.of(), runs());
+    }
+
+    @Test
+    void serializableTransactionSpansCompactions() throws SQLException {
+        load(0, 1000);
+        for (int changedId : new int[] {900, 5}) {
+            try (Connection other = DriverManager.getConnection(url + ";isolation=serializable");
+                    Statement statement = other.createStatement()) {
+                other.setAutoCommit(false);
+                statement.execute("UPDATE t SET pad = (SELECT max(pad) FROM t WHERE id < 10) WHERE id = 20");
+                run(
+                        "UPDATE t SET pad = '' WHERE id = " + changedId,
+                        "VACUUM",
+                        "UPDATE t SET v = -v WHERE id > 100",
+                        "VACUUM");
+                assertEquals(1, statement.executeUpdate("UPDATE t SET pad = '' WHERE id = 30"));
+                if (changedId == 5) {
+                    assertFails("40001", other::commit);
+                } else {
+                    other.commit();
+                }
+            }
+        }
+        assertNoObsoleteRuns();
+    }
+
+    @Test
+    void historyKeepsItsRuns() throws SQLException {
+        run("SET DATABASE RETENTION INTERVAL '1' HOUR");
+        load(0, 1000);
+        long csn = database.confirmedVersion().csn();
+        run("DELETE FROM t", "VACUUM");
+        assertEquals(1000, number("SELECT count(pad) FROM t AS OF CSN " + csn));
+        scheduler.advance(TimeUnit.HOURS.toNanos(2));
+        run("CHECKPOINT");
+        assertEquals(List.of(), runs());
+    }
+
+    @Test
+    void backupSpansCompaction() throws SQLException {
+        load(0, 1000);
+        Path target = DIRECTORY.resolveSibling("backup");
+        Actor copier = scheduler.actor("backup", () -> database.backup(target, Cancellation.never()));
+        scheduler.runOne();
+        copier.hold();
+        run("DELETE FROM t", "VACUUM");
+        copier.release();
+        scheduler.runAll();
+        CheckReport report = DirectoryCheck.run(files.env(1), target);
+        assertTrue(report.isSound() && report.checked().toString().contains("1000 rows"), report::toString);
+    }
+
+    @Test
+    void idleStatementsDoNotRetainMemtables() throws SQLException {
+        load(0, 50);
+        WeakReference<SortedStore> rows = new WeakReference<>(
+                NamedStore.allOf(database.confirmedVersion()).get(0).store());
+        try (Connection idle = DriverManager.getConnection(url + ";isolation=serializable")) {
+            idle.setAutoCommit(false);
+            List<Object> kept = new ArrayList<>();
+            for (String sql : List.of(
+                    "TABLE t",
+                    "SELECT * FROM t WHERE id = 1",
+                    "SELECT * FROM t a JOIN t b USING (v) WHERE a.id > (SELECT 1) ORDER BY a.pad",
+                    "UPDATE t SET v = -v RETURNING id")) {
+                try (ResultSet result = idle.prepareStatement(sql).executeQuery()) {
+                    assertTrue(result.next());
+                    kept.add(result);
+                }
+            }
+            idle.commit();
+            load(50, 200);
+            assertRows(200);
+            System.gc();
+            assertTrue(rows.refersTo(null));
+            Reference.reachabilityFence(kept);
+        }
+    }
+
+    /** Suspends a dump and the following compactions at each file operation, then crashes or drops the table. */
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "drop", "drop and fail"})
+    void survivesEventAtEveryStep(String event) throws SQLException {
+        load(0, 300);
+        run("VACUUM");
+        SimulatedFileSystem loaded = files.kill();
+        boolean working = true;
+        for (int steps = 0; working; steps++) {
+            reopen(loaded.kill());
+            background().hold();
+            for (int id = 0; id < 300; id += 50) {
+                run("UPDATE t SET v = v + 1000 WHERE id BETWEEN " + id + " AND " + (id + 49));
+            }
+            background().release();
+            for (int i = 0; i < steps; i++) {
+                working = scheduler.runOne();
+            }
+            assertTrue(working || metric("lsm.compactions") == 2);
+            if (event.equals("crash")) {
+                reopen(files.crash(steps));
+                assertEquals(1000, number("SELECT min(v) FROM t"));
+                assertRows(300);
+            } else {
+                dropDuringWork(event.endsWith("fail"));
+            }
+        }
+    }
+
+    private void dropDuringWork(boolean fails) throws SQLException {
+        background().hold();
+        run("DROP TABLE t");
+        if (fails) {
+            files.fail(Operation.FORCE, "**/checkpoint/*", 0, 1, Fault.IO_ERROR);
+        }
+        background().release();
+        scheduler.runUntilIdle();
+        files.clearFaults();
+        SimulatedFileSystem crashed = files.crash(1);
+        run("CHECKPOINT");
+        assertEquals(List.of(), runs());
+        reopen(crashed);
+        assertFails("42P01", () -> run("TABLE t"));
+    }
+
+    @Test
+    void slowsWritersBeforeStallingAndTimesOut() throws SQLException {
+        background().hold();
+        int loaded = 0;
+        for (; metric("lsm.throttle.time") == 0 && loaded < 10_000; loaded += 50) {
+            load(loaded, loaded + 50);
+        }
+        assertEquals(0, metric("lsm.stalls"));
+        int from = loaded;
+        assertFails("53200", () -> load(from, 10_000));
+        assertTrue(metric("lsm.memtable.size") < 600 << 10);
+        run("CREATE TABLE m (a int) WITH (engine = 'memory')", "INSERT INTO m VALUES (1)");
+        long count = number("SELECT count(*) FROM t");
+        background().release();
+        load(10_000, 10_050);
+        assertRows(count + 50);
+    }
+
+    @Test
+    void fullDiskLosesNothingAndWorkResumes() throws SQLException {
+        files.fail(Operation.WRITE, "**.run", 0, ALWAYS, Fault.DISK_FULL);
+        assertFails("53100", () -> load(0, 10_000));
+        assertEquals(List.of(), runs());
+        assertTrue(metric("checkpoints.failed") < 5, "backs off");
+        long count = number("SELECT count(*) FROM t");
+        SimulatedFileSystem crashed = files.crash(1);
+        files.clearFaults();
+        load(10_000, 11_000);
+        assertRows(count + 1000);
+        crashed.fail(Operation.WRITE, "**.run", 0, ALWAYS, Fault.DISK_FULL);
+        reopen(crashed);
+        assertRows(count);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"WRITE, DISK_FULL, 53100, 0", "READ, IO_ERROR, 58030, 12"})
+    void failedCompactionKeepsItsInputs(Operation operation, Fault fault, String state, int skipped)
+            throws SQLException {
+        load(0, 2000);
+        run("VACUUM", "DELETE FROM t WHERE id % 100 = 0");
+        database.dump();
+        files.fail(operation, "**.run", skipped, ALWAYS, fault);
+        assertFails(state, () -> run("VACUUM"));
+        files.clearFaults();
+        assertRows(1980);
+        run("CHECKPOINT");
+        assertNoObsoleteRuns();
+        run("VACUUM");
+        assertEquals("0", status("tombstones"));
+        assertRows(1980);
+    }
+
+    @Test
+    void damagedBlockFailsOnlyItsReadersAndIsKept() throws SQLException {
+        load(0, 2000);
+        run("VACUUM");
+        Path damaged = NamedStore.allOf(database.confirmedVersion())
+                .get(0)
+                .store()
+                .runs()
+                .get(0)
+                .path();
+        SimulatedFileSystem state = files.kill();
+        byte[] bytes = state.contents(damaged);
+        bytes[100] ^= 1;
+        state.setContents(damaged, bytes);
+        reopen(state);
+        for (int round = 0; round < 30; round++) {
+            run("UPDATE t SET v = v + 2000 WHERE id BETWEEN 100 AND 700");
+        }
+        run("VACUUM");
+        String expected = "file \"" + damaged + "\" is corrupted at offset 20";
+        assertTrue(assertFails("XX001", () -> column("SELECT pad FROM t WHERE id = 0"))
+                .getMessage()
+                .contains(expected));
+        assertFails("XX001", () -> column("SELECT count(pad) FROM t"));
+        assertEquals(60_100, number("SELECT v FROM t WHERE id = 100"));
+        assertTrue(column("CHECK TABLE t").get(0).contains(expected));
+        assertEquals("1 2", status("damaged_runs || ' ' || layers"));
+        assertArrayEquals(bytes, files.contents(damaged));
+        assertTrue(DirectoryCheck.run(files.kill().env(1), DIRECTORY)
+                .problems()
+                .toString()
+                .contains(expected));
+    }
+
+    @Test
+    void compactsTombstonesAtHeadOfQueue() throws SQLException {
+        load(0, 10_000);
+        run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");
+        assertEquals("800", status("tombstones"));
+        for (int i = 0; i < 700; i++) {
+            assertEquals(800, number("SELECT id FROM t ORDER BY id LIMIT 1"));
+        }
+        load(10_000, 10_050);
+        assertEquals("0", status("tombstones"));
+    }
+
+    @Test
+    void replaysJournalInBoundedMemory() throws SQLException {
+        close();
+        open("memtable_size=64MB");
+        load(0, 8000);
+        assertEquals(0, metric("lsm.dumps"));
+        SimulatedFileSystem crashed = files.crash(1);
+        List<Path> before = crashed.allFiles();
+        assertTrue(DirectoryCheck.run(crashed.env(1), DIRECTORY).isSound());
+        assertEquals(before, crashed.allFiles());
+        reopen(crashed);
+        assertTrue(metric("lsm.memtable.size") < 700 << 10);
+        assertRows(8000);
+    }
+}
