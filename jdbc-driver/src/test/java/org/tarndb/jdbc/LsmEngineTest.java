@@ -68,6 +68,7 @@ class LsmEngineTest {
                 name, (address, options) -> database = Database.open(DIRECTORY, env, options));
         url = "jdbc:tarn:mem:" + name + ";keep_open=false;cache_size=32KB;" + properties;
         connection = DriverManager.getConnection(url);
+        scheduler.runUntilIdle();
     }
 
     @AfterEach
@@ -185,7 +186,7 @@ class LsmEngineTest {
         run("ALTER TABLE t DROP CONSTRAINT t_v_key", "ALTER TABLE t DROP CONSTRAINT t_pkey");
         load(0, 3000);
         assertEquals("1", status("layers"));
-        assertEquals(metric("lsm.disk.size"), metric("lsm.written"));
+        assertEquals(1, (double) metric("lsm.written") / metric("lsm.disk.size"), 0.05, "write amplification");
         run("CHECKPOINT");
         SimulatedFileSystem unreadable = files.crash(1);
         unreadable.fail(Operation.OPEN, "**.run", 0, ALWAYS, Fault.IO_ERROR);

@@ -237,6 +237,9 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     private void run() {
+        if (maintenance.latestCheckpoint().isPresent() && hasWork(measure())) {
+            wake(); // Resume the work that the previous process left, even if nothing is committed.
+        }
         while (!closed || !requests.isEmpty()) {
             try {
                 runOnce();
