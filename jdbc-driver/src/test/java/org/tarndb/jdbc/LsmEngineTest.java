@@ -257,6 +257,34 @@ class LsmEngineTest {
     }
 
     @Test
+    void oldSnapshotsDoNotRetainMemtables() throws SQLException {
+        close();
+        open("memtable_size=256KB");
+        List<Connection> readers = new ArrayList<>();
+        List<SortedStore> stores = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            run("CHECKPOINT");
+            load(600 * i, 600 * i + 600);
+            stores.add(NamedStore.allOf(database.confirmedVersion()).get(0).store());
+            Connection reader = DriverManager.getConnection(url + ";isolation=repeatable_read");
+            readers.add(reader);
+            reader.setAutoCommit(false);
+            reader.createStatement().executeQuery("TABLE t").close();
+            run("UPDATE t SET v = -v WHERE id = 1");
+        }
+        run("DELETE FROM t", "VACUUM");
+        assertTrue(stores.stream().mapToLong(SortedStore::heapBytes).sum() < 256 << 10);
+        for (int i = 0; i < readers.size(); i++) {
+            try (Connection reader = readers.get(i);
+                    ResultSet count = reader.createStatement().executeQuery("SELECT count(pad) FROM t")) {
+                assertTrue(count.next());
+                assertEquals(600 * i + 600, count.getInt(1));
+            }
+        }
+        assertNoObsoleteRuns();
+    }
+
+    @Test
     void historyKeepsItsRuns() throws SQLException {
         run("SET DATABASE RETENTION INTERVAL '1' HOUR");
         load(0, 1000);

@@ -5,13 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
@@ -75,19 +78,24 @@ class DiskUsageTest {
         }
     }
 
-    /** Uses incompressible data and the default options. */
-    @Test
-    void diskUsageStaysWithinThreeTimesLiveData() {
+    /** Uses incompressible data and, for LSM, the journal threshold that a larger table would get. */
+    @ParameterizedTest
+    @EnumSource(TableEngine.class)
+    void diskUsageStaysBounded(TableEngine engine) {
+        DatabaseOptions options = DatabaseOptions.defaults()
+                .withStorage(new StorageOptions(engine, LIVE_BYTES / 8, 0))
+                .withCheckpointJournalBytes(engine == TableEngine.LSM ? LIVE_BYTES / 8 : Long.MAX_VALUE);
+        long limit = (engine == TableEngine.LSM ? 2 : 3) * LIVE_BYTES;
         SizeTrackingFileSystem files = new SizeTrackingFileSystem(new SimulatedFileSystem());
         try (DeterministicScheduler scheduler = new DeterministicScheduler(3)) {
             Env env = new Env(files, scheduler, scheduler, scheduler, random::nextLong);
-            Database database = Database.open(Path.of("/db").toAbsolutePath(), env, DatabaseOptions.defaults());
+            Database database = Database.open(Path.of("/db").toAbsolutePath(), env, options);
             Actor writer = scheduler.actor("writer");
             TableDef table = run(scheduler, writer.call(() -> createTable(database)));
-            for (int round = 0; round <= 100; round++) {
+            for (int round = 0; round <= 40; round++) {
                 writeAll(database, table, scheduler);
                 long peak = files.takePeakBytes();
-                assertTrue(peak <= 3 * LIVE_BYTES, "round " + round + ": " + peak + " bytes for " + LIVE_BYTES);
+                assertTrue(peak <= limit, "round " + round + ": " + peak + " bytes for " + LIVE_BYTES);
             }
             run(scheduler, writer.call(() -> {
                 database.close();

@@ -1,6 +1,9 @@
 package org.tarndb.storage.lsm;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -168,6 +171,34 @@ public final class StoreMaintenance implements AutoCloseable {
     private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
         for (NamedStore named : confirmed) {
             dumps.add(stores.diskSpace(named.index()).dumpFrozen(named.store(), pacer));
+        }
+    }
+
+    /** Dumps the memtables that only old read snapshots retain, once they exceed the dump threshold together. */
+    public void dumpSnapshots(Collection<DatabaseVersion> snapshots, Runnable pacer) {
+        Map<Long, SortedStore> current = new HashMap<>();
+        NamedStore.allOf(confirmed()).forEach(named -> current.put(named.id(), named.store()));
+        List<NamedStore> stale = new ArrayList<>();
+        Map<Long, SortedStore> counted = new HashMap<>();
+        long staleBytes = 0;
+        for (DatabaseVersion snapshot : snapshots.stream()
+                .sorted(Comparator.comparingLong(DatabaseVersion::csn))
+                .toList()) {
+            for (NamedStore named : NamedStore.allOf(snapshot)) {
+                SortedStore store = named.store();
+                if (isLsm(named) && !store.isNear(current.getOrDefault(named.id(), store))) {
+                    stale.add(named);
+                    SortedStore previous = counted.put(named.id(), store);
+                    // Versions between the same dumps share most of their memtables.
+                    staleBytes +=
+                            store.heapBytes() - (previous != null && store.isNear(previous) ? previous.heapBytes() : 0);
+                }
+            }
+        }
+        for (NamedStore named : stale) {
+            if (staleBytes > stores.memtableBytes() && named.store().heapBytes() > MAX_INLINE_BYTES) {
+                stores.diskSpace(named.index()).dumpAlone(named.store(), pacer);
+            }
         }
     }
 

@@ -84,8 +84,7 @@ public final class StoreSpace {
             return;
         }
         SortedStore spilled =
-                new SortedStore(store.representation.advanced(KeyRange.all()).frozen(), store.size());
-        dumpFrozen(spilled, cancellationCheck);
+                dumpedCopy(store.representation.advanced(KeyRange.all()), store.size(), cancellationCheck);
         for (Compaction next; (next = Compaction.plan(spilled, this, List.of(), false)) != null; ) {
             try (Compaction compaction = next) {
                 while (!compaction.isFinished()) {
@@ -97,6 +96,17 @@ public final class StoreSpace {
             }
         }
         store.representation = spilled.representation;
+    }
+
+    /** Dumps a superseded version of a store without affecting any other version. */
+    public void dumpAlone(SortedStore store, Runnable cancellationCheck) {
+        store.representation = dumpedCopy(store.representation, store.size(), cancellationCheck).representation;
+    }
+
+    private SortedStore dumpedCopy(Representation representation, long size, Runnable cancellationCheck) {
+        SortedStore copy = new SortedStore(representation.frozen(), size);
+        dumpFrozen(copy, cancellationCheck);
+        return copy;
     }
 
     /** Replaces the store's frozen memtables with runs, and returns their number. */

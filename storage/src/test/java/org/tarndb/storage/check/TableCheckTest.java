@@ -3,6 +3,7 @@ package org.tarndb.storage.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
@@ -88,8 +88,10 @@ class TableCheckTest {
     }
 
     private static TableVersion inRuns(TableVersion table) {
-        StoreSpace space = StoreManager.inMemory(
-                        new SimulatedFileSystem().env(1), new StorageOptions(TableEngine.LSM, 1, 1))
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        Path directory = Path.of("/db").toAbsolutePath();
+        files.createDirectories(directory);
+        StoreSpace space = StoreManager.inDirectory(files, new StorageOptions(null, 1, 1), directory, null)
                 .diskSpace(null);
         TableVersion copy = table.withRows(space.copy(table.rows(), () -> {}));
         for (IndexVersion index : table.indexes()) {

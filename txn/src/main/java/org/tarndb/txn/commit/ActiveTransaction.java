@@ -1,8 +1,10 @@
 package org.tarndb.txn.commit;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
 
@@ -21,6 +23,11 @@ public class ActiveTransaction {
 
     public final TransactionId id() {
         return id;
+    }
+
+    /** Returns the read snapshot, or null if there is none. Other threads may see a stale value. */
+    public @Nullable DatabaseVersion snapshot() {
+        return null;
     }
 
     /** Returns the signal that is canceled when the transaction can no longer commit. */

@@ -1,8 +1,9 @@
 package org.tarndb.txn.recovery;
 
 /**
- * The policy for starting checkpoints. A checkpoint is due when the journal reaches half the size of the previous
- * checkpoint, which keeps two checkpoints plus the journal below three times the live data. The threshold is at least
+ * The policy for starting checkpoints. A checkpoint is due when the journal reaches half the estimated cost of a
+ * checkpoint, which keeps disk use below three times the live data for memory tables and twice for LSM tables.
+ * The threshold is at least
  * {@link #FLOOR_BYTES} and at most the configured limit. Updated by one thread and readable by any.
  */
 final class CheckpointTrigger {
@@ -15,7 +16,7 @@ final class CheckpointTrigger {
 
     /**
      * @param limitBytes the journal size at which a checkpoint is always due
-     * @param checkpointBytes the size of the newest checkpoint, or 0
+     * @param checkpointBytes the estimated cost of the next checkpoint
      */
     CheckpointTrigger(long limitBytes, long checkpointBytes) {
         this.limitBytes = limitBytes;

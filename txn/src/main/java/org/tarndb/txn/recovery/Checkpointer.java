@@ -2,6 +2,7 @@ package org.tarndb.txn.recovery;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 
@@ -283,14 +285,24 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.advanceOpenVersions();
         StorageUsage usage = measure();
         boolean dumpDue = usage.dumpDue() && mayRetry();
+        boolean journalFull = isJournalFull();
         // A checkpoint costs little more than a dump, unless it may have to copy large memory tables.
-        if (isJournalFull()
+        if (journalFull
                 || (dumpDue && usage.memoryTableBytes() <= usage.memtableBytes())
                 || (maintenance.checkpointFreesSpace(usage) && mayRetry())) {
             writeCheckpoint();
         } else if (dumpDue) {
             maintenance.dump(false, this::pace);
             succeeded();
+        }
+        if (journalFull || dumpDue) {
+            maintenance.dumpSnapshots(
+                    pipeline.activeTransactions().stream()
+                            .map(ActiveTransaction::snapshot)
+                            .filter(Objects::nonNull)
+                            .distinct()
+                            .toList(),
+                    this::pace);
         }
         if (mayRetry()) {
             maintenance.planCompactions();

@@ -100,6 +100,7 @@ public final class TransactionState extends ActiveTransaction {
         return startNanos;
     }
 
+    @Override
     public @Nullable DatabaseVersion snapshot() {
         return snapshot;
     }
