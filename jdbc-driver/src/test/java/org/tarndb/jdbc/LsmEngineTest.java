@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,7 +51,10 @@ class LsmEngineTest {
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
     private DeterministicScheduler scheduler;
+
+    @SuppressWarnings("NullAway.Init") // Set when the driver opens the database.
     private Database database;
+
     private Connection connection;
     private String url;
 
@@ -121,7 +125,7 @@ class LsmEngineTest {
     }
 
     private long metric(String name) {
-        return database.metrics().find(name).value().getAsLong();
+        return Objects.requireNonNull(database.metrics().find(name)).value().getAsLong();
     }
 
     /** Inserts rows in transactions of 50. */
@@ -455,7 +459,7 @@ class LsmEngineTest {
         run("VACUUM");
         String expected = "file \"" + damaged + "\" is corrupted at offset 20";
         assertTrue(assertFails("XX001", () -> column("SELECT pad FROM t WHERE id = 0"))
-                .getMessage()
+                .toString()
                 .contains(expected));
         assertFails("XX001", () -> column("SELECT count(pad) FROM t"));
         assertEquals(60_100, number("SELECT v FROM t WHERE id = 100"));

@@ -1,5 +1,6 @@
 package org.tarndb.storage.lsm;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
@@ -130,7 +131,7 @@ public final class WriteThrottle {
                 retryNanos = now + RETRY_NANOS;
                 requestWork.run();
             }
-            pause(next, POLL_NANOS);
+            pause(Objects.requireNonNull(next), POLL_NANOS);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.tarndb.storage.catalog.TableDef;
@@ -26,7 +27,7 @@ public final class InlineMaintenance implements MaintenanceScheduler {
         this.waits = waits;
         this.pipeline = pipeline;
         this.maintenance = maintenance;
-        lastTurn.get().set();
+        Objects.requireNonNull(lastTurn.get()).set();
         maintenance.follow(pipeline::openVersions);
     }
 

@@ -1,10 +1,10 @@
 package org.tarndb.snapshots.provider;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
@@ -36,7 +36,9 @@ class PublishedLsmTableSqlTest {
                 "VACUUM",
                 "DELETE FROM t WHERE id % 100 = 50 + " + round,
                 "VACUUM");
-        assertEquals(List.of("20"), sql.column("rows", "PUBLISH TABLE t TO " + location));
+        long bytes = Long.parseLong(
+                sql.column("bytes", "PUBLISH TABLE t TO " + location).get(0));
+        assertTrue(bytes < 2000 * 16 / 4, "a full snapshot needs 16 bytes per hash, but this one has " + bytes);
         assertEquals(
                 sql.query("SELECT * FROM t ORDER BY id"),
                 sql.query("SELECT * FROM snapshot(" + location + ") ORDER BY id"));
