@@ -69,11 +69,16 @@ final class BuildWorker implements Runnable {
             }
 
             build.end(BuildPhase.DONE, null);
-        } catch (TarnException e) {
-            end(e);
         } catch (RuntimeException | Error e) {
-            end(new TarnException(ErrorCode.INTERNAL_ERROR, "build of " + build.describe() + " failed: " + e, e));
+            end(asBuildError(e));
         }
+    }
+
+    private TarnException asBuildError(Throwable cause) {
+        return cause instanceof TarnException known
+                ? known
+                : new TarnException(
+                        ErrorCode.INTERNAL_ERROR, "build of " + build.describe() + " failed: " + cause, cause);
     }
 
     /** Runs the build to its end. Returns false after an error that does not entitle this node to end the build. */
@@ -85,13 +90,16 @@ final class BuildWorker implements Runnable {
                 stop.throwIfCancelled();
             }
             return true;
-        } catch (TarnException e) {
+        } catch (RuntimeException | Error cause) {
+            TarnException e = asBuildError(cause);
             if (!pipeline.isReplicated() || stop.isCancelled() || !build.existsIn(pipeline.confirmed())) {
                 throw e;
             }
             if (e.code() == ErrorCode.READ_ONLY_TRANSACTION) {
                 build.pacer().idle(BuildWait.Reason.LEADER, POLL_NANOS);
-            } else if (pipeline.isLeader() && !build.isActiveIn(pipeline.confirmed())) {
+            } else if (pipeline.isLeader()
+                    && pipeline.writeError() == null
+                    && !build.isActiveIn(pipeline.confirmed())) {
                 throw e;
             } else {
                 LOGGER.log(System.Logger.Level.DEBUG, "Retrying the local build of " + build.describe(), e);

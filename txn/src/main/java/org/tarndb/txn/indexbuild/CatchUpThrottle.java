@@ -141,7 +141,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         if (holding) {
             release();
         }
-        check.applyAsLong(minDutyCycle());
+        recordSleep(check.applyAsLong(minDutyCycle()));
         long now = clock.nanoTime();
         if (rowsProcessed - rowsAtLastSkip <= MAX_ROWS_PER_SKIP) {
             idleNanos = idleAtLastSkip + now - lastSkipNanos;
@@ -161,8 +161,9 @@ final class CatchUpThrottle implements StepTree.Listener {
             release();
         }
         long startNanos = clock.nanoTime();
-        work.accept(() -> check.applyAsLong(minDutyCycle()));
-        idleNanos += clock.nanoTime() - startNanos;
+        long idleBefore = idleNanos;
+        work.accept(() -> recordSleep(check.applyAsLong(minDutyCycle())));
+        idleNanos = idleBefore + clock.nanoTime() - startNanos;
     }
 
     private void toggleLatchIfDue() {
