@@ -78,6 +78,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final TimeSlice timeSlice;
     private final List<Request> awaitingCompaction = new ArrayList<>();
     private long backoffNanos;
+    private boolean snapshotsMayBeStale;
 
     private volatile Signal wake = new Signal();
     /** Written under the monitor, so that no request is added after the thread has ended. */
@@ -285,9 +286,9 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.advanceOpenVersions();
         StorageUsage usage = measure();
         boolean dumpDue = usage.dumpDue() && mayRetry();
-        boolean journalFull = isJournalFull();
+
         // A checkpoint costs little more than a dump, unless it may have to copy large memory tables.
-        if (journalFull
+        if (isJournalFull()
                 || (dumpDue && usage.memoryTableBytes() <= usage.memtableBytes())
                 || (maintenance.checkpointFreesSpace(usage) && mayRetry())) {
             writeCheckpoint();
@@ -295,7 +296,8 @@ public final class Checkpointer implements MaintenanceScheduler {
             maintenance.dump(false, this::pace);
             succeeded();
         }
-        if (journalFull || dumpDue) {
+        if (snapshotsMayBeStale) {
+            snapshotsMayBeStale = false;
             maintenance.dumpSnapshots(
                     pipeline.activeTransactions().stream()
                             .map(ActiveTransaction::snapshot)
@@ -357,6 +359,7 @@ public final class Checkpointer implements MaintenanceScheduler {
 
     private void succeeded() {
         lastError = null;
+        snapshotsMayBeStale = true;
         measure();
     }
 
