@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -87,6 +88,12 @@ final class Backend {
     private void serve(Handshake.Login login) throws IOException {
         RemoteSession opened = listener.host().openRemoteSession(login.user(), transport.client(), this::terminate);
         session = opened;
+        // A client can prolong the exchange until its password has changed or its name belongs to another user.
+        ScramVerifier current = listener.passwordVerifier(login.user());
+        if (current == null
+                || !MessageDigest.isEqual(current.storedKey(), login.verifier().storedKey())) {
+            throw Scram.failure(login.user());
+        }
         listener.admit(this, "on".equals(opened.session().setting("is_superuser")));
         login.settings().forEach(opened::setDefault);
         byte[] key = Scram.randomBytes(login.cancelKeyLength());

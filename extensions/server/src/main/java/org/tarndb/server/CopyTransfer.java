@@ -7,12 +7,21 @@ import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.CopyFormat;
+import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
+import org.tarndb.server.protocol.BinaryCopyReader;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
+import org.tarndb.server.protocol.ValueWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** The data transfer of one COPY statement. It begins when the statement first uses STDIN or STDOUT, so that earlier errors precede it. */
 final class CopyTransfer {
@@ -29,29 +38,79 @@ final class CopyTransfer {
         this.format = format;
     }
 
-    void run(Session session, Runnable statement) throws IOException {
+    void run(RemoteSession remote, Runnable statement) throws IOException {
+        Session session = remote.session();
         InputStream input = new CopyInput();
         try {
+            remote.setBinaryCopy(new BinaryStream(input, session.zone()));
             session.setCopyInput(format.newReader(input));
             session.setCopyOutput(new CopyOutput());
             statement.run();
         } finally {
+            remote.setBinaryCopy(null);
             session.setCopyInput(null);
             session.setCopyOutput(null);
         }
         if (receiving) {
             input.transferTo(OutputStream.nullOutputStream()); // Data may follow the end-of-copy marker.
+        } else if (format.binary()) {
+            beginBinaryRow(-1).end();
+            out.begin('c').end();
         } else if (sending) {
             out.begin('c').end();
         }
     }
 
     private void announce(char type) throws IOException {
-        out.begin(type)
-                .int8(0)
-                .int16(format.columnCount())
-                .bytes(new byte[Short.BYTES * format.columnCount()])
-                .end();
+        int code = format.binary() ? 1 : 0;
+        out.begin(type).int8(code).int16(format.columnCount());
+        for (int i = 0; i < format.columnCount(); i++) {
+            out.int16(code);
+        }
+        out.end();
+    }
+
+    /** Starts a row, or the trailer if the count is -1. Clients expect the header to share the first message. */
+    private MessageWriter beginBinaryRow(int fieldCount) throws IOException {
+        if (sending) {
+            return out.begin('d').int16(fieldCount);
+        }
+        sending = true;
+        announce('H');
+        return out.begin('d')
+                .bytes(BinaryCopyReader.SIGNATURE.getBytes(StandardCharsets.ISO_8859_1))
+                .int32(0)
+                .int32(0)
+                .int16(fieldCount);
+    }
+
+    private final class BinaryStream implements BinaryCopyStream {
+        private final BinaryCopyReader reader;
+        private final ZoneId zone;
+
+        BinaryStream(InputStream input, ZoneId zone) {
+            this.reader = new BinaryCopyReader(input, in.maxMessageBytes());
+            this.zone = zone;
+        }
+
+        @Override
+        public int readRow() throws IOException {
+            return reader.readRow();
+        }
+
+        @Override
+        public @Nullable Object readField(SqlType type) throws IOException {
+            return reader.readField(type, zone);
+        }
+
+        @Override
+        public void writeRow(Rows row) throws IOException {
+            beginBinaryRow(row.columns().size());
+            for (int i = 0; i < row.columns().size(); i++) {
+                ValueWriter.write(out, row.columns().get(i).type(), row.get(i), true, zone);
+            }
+            out.end();
+        }
     }
 
     private final class CopyInput extends InputStream {
@@ -63,6 +122,9 @@ final class CopyTransfer {
 
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
+            if (length == 0) {
+                return 0;
+            }
             if (!receiving) {
                 receiving = true;
                 announce('G');

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
@@ -31,7 +32,7 @@ final class Handshake {
             Pattern.compile("\\G(?:-c\\s*+|--)([^=\\s]++)=((?:[^\\s\\\\]++|\\\\.)*+)\\s*+");
 
     /** An authenticated client and the configuration parameters that it requested. */
-    record Login(String user, Map<String, String> settings, int cancelKeyLength) {}
+    record Login(String user, ScramVerifier verifier, Map<String, String> settings, int cancelKeyLength) {}
 
     private final Listener listener;
     private final Transport transport;
@@ -109,8 +110,8 @@ final class Handshake {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "this server requires TLS")
                     .withHint("Connect with sslmode=verify-full.");
         }
-        new Scram(in, out, tls == null ? null : tls.certificateHash())
-                .authenticate(user, listener.passwordVerifier(user));
+        ScramVerifier verifier = listener.passwordVerifier(user);
+        new Scram(in, out, tls == null ? null : tls.certificateHash()).authenticate(user, verifier);
         String database = take(parameters, "database");
         if (!database.isEmpty() && !database.equals(TableInfo.CATALOG)) {
             throw new TarnException(ErrorCode.UNDEFINED_DATABASE, "database \"" + database + "\" does not exist")
@@ -121,7 +122,7 @@ final class Handshake {
         }
         Map<String, String> settings = parseOptions(take(parameters, "options").strip());
         settings.putAll(parameters);
-        return new Login(user, settings, cancelKeyLength);
+        return new Login(user, Objects.requireNonNull(verifier), settings, cancelKeyLength);
     }
 
     private static String take(Map<String, String> parameters, String name) {

@@ -341,7 +341,7 @@ final class QueryProcessor {
             return;
         }
         // The client can still fail a COPY after its last row, so the statement must not commit by itself.
-        new CopyTransfer(in, out, format).run(session, () -> remote.execute(portal, false));
+        new CopyTransfer(in, out, format).run(remote, () -> remote.execute(portal, false));
     }
 
     private long sendRows(Portal portal, long limit) throws IOException {

@@ -81,8 +81,7 @@ final class Scram {
                         verifier.storedKey(),
                         transcript)
                 || stored == null) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PASSWORD, "password authentication failed for user \"" + user + "\"");
+            throw failure(user);
         }
         out.begin('R')
                 .int32(SASL_FINAL)
@@ -108,6 +107,11 @@ final class Scram {
             throw violation("invalid SASL mechanism or channel binding");
         }
         return first;
+    }
+
+    static TarnException failure(String user) {
+        return new TarnException(
+                ErrorCode.INVALID_PASSWORD, "password authentication failed for user \"" + user + "\"");
     }
 
     private String binding(String header) {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Server;
@@ -209,6 +211,49 @@ class SecurityTest {
             assertEquals(
                     "idle in transaction (aborted),t", run(admin, "SELECT state, pg_terminate_backend(pid)" + target));
             assertEquals("E(FATAL 57P01) closed", victim.until('Z'));
+        }
+    }
+
+    @Test
+    void reusedUserNameGivesNoAccess() throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient slow = new WireClient(server.port)) {
+            server.run("CREATE USER ann PASSWORD 'old'");
+            try (Connection former = DriverManager.getConnection(server.url(""), "ann", "old")) {
+                slow.startup(VERSION_3_0, "user", "ann", "").until('R');
+                server.run("ALTER USER ann RENAME TO former; CREATE USER ann SUPERUSER PASSWORD 'new'");
+                assertEquals("E(FATAL 28P01) closed", slow.prove("old"));
+                try (Connection ann = DriverManager.getConnection(server.url(""), "ann", "new")) {
+                    String target = " FROM pg_stat_activity WHERE pid = " + run(ann, "SELECT pg_backend_pid()");
+                    assertEquals("<insufficient privilege>", run(former, "SELECT query" + target));
+                    assertState("42501", () -> run(former, "SELECT pg_terminate_backend(pid)" + target));
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ALTER TABLE s.t OWNER TO tarn, DROP TABLE s.t, E(42501)",
+        "ALTER TABLE s.t OWNER TO tarn, ALTER TABLE s.t ADD m int, E(42501)",
+        "ALTER TABLE s.t OWNER TO tarn, DROP OWNED BY ann, C(DROP OWNED)",
+        "DROP TABLE s.t; CREATE TABLE s.t (n int); CREATE INDEX i ON s.t (n), DROP INDEX s.i, E(42501)",
+        "DROP SCHEMA s CASCADE; CREATE SCHEMA s; CREATE TABLE s.t (n int), CREATE SEQUENCE s.q, E(42501)",
+        "ALTER TABLE s.t ADD k int, ALTER TABLE s.t ADD m int, C(ALTER TABLE)",
+        "SET ROLE ann; DROP TABLE s.t; CREATE TABLE s.t (n int), ALTER TABLE s.t ADD m int, C(ALTER TABLE)"
+    })
+    void ddlIsAuthorizedAfterLockWait(String change, String ddl, String expected) throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient admin = server.logIn();
+                WireClient ann = server.logIn()) {
+            server.run("CREATE USER ann; CREATE SCHEMA s; GRANT ALL ON SCHEMA s TO ann");
+            ann.query("SET ROLE ann; CREATE TABLE s.t (n int); CREATE INDEX i ON s.t (n)");
+            admin.query("BEGIN; " + change);
+            ann.send('Q', ddl).flush();
+            server.await("Lock", "SELECT wait_event_type FROM pg_stat_activity WHERE pid = " + ann.processId());
+            admin.query("COMMIT");
+            assertEquals(expected + " Z(I)", ann.until('Z'));
+            assertEquals("", server.run("TABLE s.t"));
         }
     }
 

@@ -129,26 +129,29 @@ final class WireClient implements AutoCloseable {
 
     /** Answers the server's authentication request, and returns the replies that follow the exchange. */
     String authenticate(String password) throws IOException {
-        if (!until('R').equals("R()")) {
-            String challenge = challenge();
-            String[] parts = challenge.split(",[si]=", -1);
-            byte[] key = ScramFunctions.clientKey(
-                    SCRAM_SHA_256,
-                    ScramFunctions.saltedPassword(
-                            SCRAM_SHA_256,
-                            StringPreparation.POSTGRESQL_PREPARATION,
-                            password.toCharArray(),
-                            Base64.getDecoder().decode(parts[1]),
-                            Integer.parseInt(parts[2])));
-            String answer = "c=biws," + parts[0];
-            byte[] signature = ScramFunctions.clientSignature(
-                    SCRAM_SHA_256,
-                    ScramFunctions.storedKey(SCRAM_SHA_256, key),
-                    "n=ignored,r=abc," + challenge + "," + answer);
-            send('p', (Object)
-                    (answer + ",p=" + Base64.getEncoder().encodeToString(ScramFunctions.clientProof(key, signature)))
-                            .getBytes(UTF_8));
-        }
+        return until('R').equals("R()") ? until('Z') : prove(password);
+    }
+
+    /** Runs the exchange after the authentication request has been read. */
+    String prove(String password) throws IOException {
+        String challenge = challenge();
+        String[] parts = challenge.split(",[si]=", -1);
+        byte[] key = ScramFunctions.clientKey(
+                SCRAM_SHA_256,
+                ScramFunctions.saltedPassword(
+                        SCRAM_SHA_256,
+                        StringPreparation.POSTGRESQL_PREPARATION,
+                        password.toCharArray(),
+                        Base64.getDecoder().decode(parts[1]),
+                        Integer.parseInt(parts[2])));
+        String answer = "c=biws," + parts[0];
+        byte[] signature = ScramFunctions.clientSignature(
+                SCRAM_SHA_256,
+                ScramFunctions.storedKey(SCRAM_SHA_256, key),
+                "n=ignored,r=abc," + challenge + "," + answer);
+        send('p', (Object)
+                (answer + ",p=" + Base64.getEncoder().encodeToString(ScramFunctions.clientProof(key, signature)))
+                        .getBytes(UTF_8));
         return until('Z').replaceAll("R\\(.*?\\) ", "");
     }
 

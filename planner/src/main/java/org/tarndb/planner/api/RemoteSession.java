@@ -3,6 +3,7 @@ package org.tarndb.planner.api;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -26,6 +27,9 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Returns the value of {@code pg_backend_pid()}. */
     int processId();
+
+    /** Sets the stream for COPY in binary format, or removes it. */
+    void setBinaryCopy(@Nullable BinaryCopyStream stream);
 
     /** Sets the listener for messages that are less severe than warnings. */
     void setNoticeListener(Consumer<String> listener);

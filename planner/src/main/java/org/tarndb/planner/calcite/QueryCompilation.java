@@ -204,7 +204,12 @@ public final class QueryCompilation implements QueryPlanner {
         List<Integer> uses = context.parameters().uses();
         String text =
                 (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
-        PointInTime point = new PointInTime(plan, kind, uses.subList(firstUse, uses.size()), text);
+        PointInTime point = new PointInTime(
+                plan,
+                kind,
+                uses.subList(firstUse, uses.size()),
+                text,
+                context.privileges().result()::check);
         ReadView view = sources.versions().at(point, sources.view());
         asOfViews.add(view);
         return new AsOfVersion(point, view);

@@ -1,9 +1,11 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -16,8 +18,11 @@ import org.tarndb.storage.type.SqlType;
  * @param kind whether the value is a timestamp or a CSN
  * @param parameters the indexes of the statement parameters that the value depends on
  * @param text the SQL text of the clause, for EXPLAIN
+ * @param privileges the check for the tables that the value reads. Planning evaluates the value, before the statement
+ *     as a whole is authorized.
  */
-public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> parameters, String text) {
+public record PointInTime(
+        Plan value, PointInTime.Kind kind, List<Integer> parameters, String text, Consumer<Authorizer> privileges) {
     /** The ways to identify a database version. */
     public enum Kind {
         /** FOR SYSTEM_TIME AS OF: microseconds since 1970 UTC. */
@@ -41,6 +46,7 @@ public record PointInTime(Plan value, PointInTime.Kind kind, List<Integer> param
      * @throws TarnException INVALID_PARAMETER_VALUE if the value is NULL, or a conversion error
      */
     public long evaluate(ExecutionContext context) {
+        privileges.accept(context.session().services().authorizer());
         Object point = value(context);
         SqlType from = value.outputTypes().get(0);
         Object converted = Casts.cast(point, from, type(kind), context.session().zone());

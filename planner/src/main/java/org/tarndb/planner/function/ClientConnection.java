@@ -24,6 +24,9 @@ public interface ClientConnection {
     /** Returns the user that logged in. */
     String user();
 
+    /** Returns the ID of that user, whose name may since have been given to another. */
+    long userId();
+
     /** Samples the current activity. The values may be slightly inconsistent with each other. */
     Activity activity();
 

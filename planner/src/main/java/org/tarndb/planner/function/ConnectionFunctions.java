@@ -42,7 +42,7 @@ final class ConnectionFunctions implements FunctionLibrary {
         SessionServices services = SystemFunctions.services(a);
         for (ClientConnection connection : services.connections()) {
             if (connection.processId() == (Long) a.value(0)) {
-                if (!connection.user().equals(a.context().session().user())) {
+                if (connection.userId() != services.authorizer().userId()) {
                     services.authorizer().requireAdministrator("signal the connections of other users");
                 }
                 action.accept(connection);

@@ -14,6 +14,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -99,10 +100,35 @@ final class CommandSession implements SessionControl {
     @Override
     public void write(Consumer<StatementScope> body) {
         session.run(Passwords.redact(parsed.sql()), context.cancellation(), scope -> {
-            authorized(scope.view());
-            body.accept(scope);
+            if (session.identity().isAdministrator()) {
+                body.accept(scope);
+            } else {
+                writeAuthorized(scope, body);
+            }
             return true;
         });
+    }
+
+    private void writeAuthorized(StatementScope scope, Consumer<StatementScope> body) {
+        scope.awaitReadsConfirmed(); // The privileges must be at least as new as the names.
+        authorized(scope.view());
+        try {
+            body.accept(scope);
+        } catch (TarnException e) {
+            if (e.code().sqlState().matches("2[23]...")) {
+                authorizeUnderLocks(scope); // Data and constraint errors reveal rows.
+            }
+            throw e;
+        }
+        authorizeUnderLocks(scope);
+    }
+
+    /** Fails the statement if an object changed its owner, or a name its meaning, before the statement locked it. */
+    private void authorizeUnderLocks(StatementScope scope) {
+        Catalog newest = scope.schema().concurrentCatalog();
+        if (newest != null) {
+            session.identity().authorize(parsed.statement(), scope.view(), newest);
+        }
     }
 
     @Override

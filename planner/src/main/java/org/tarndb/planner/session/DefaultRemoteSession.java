@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
@@ -20,6 +21,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -36,7 +38,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private final DefaultSession session;
     private final SessionTransaction transaction;
     private final SessionObjects objects;
-    private final String user;
+    private final UserDef user;
     private final InetSocketAddress client;
     private final Clock clock;
     private final Instant connected;
@@ -52,11 +54,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private volatile @Nullable Instant queryStart;
     private volatile Instant idleStart;
 
-    DefaultRemoteSession(DefaultSession session, String user, InetSocketAddress client) {
+    DefaultRemoteSession(DefaultSession session, InetSocketAddress client) {
         this.session = session;
         this.transaction = session.transaction();
         this.objects = session.objects();
-        this.user = user;
+        this.user = session.identity().sessionUser();
         this.client = client;
         this.clock = session.engine().database().env().clock();
         this.connected = clock.now();
@@ -298,7 +300,17 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public String user() {
-        return user;
+        return user.name();
+    }
+
+    @Override
+    public long userId() {
+        return user.id();
+    }
+
+    @Override
+    public void setBinaryCopy(@Nullable BinaryCopyStream stream) {
+        session.setBinaryCopy(stream);
     }
 
     @Override

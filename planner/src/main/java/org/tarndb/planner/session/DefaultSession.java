@@ -15,6 +15,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
@@ -89,6 +90,7 @@ public final class DefaultSession implements Session {
     private Consumer<String> warnings = message -> {};
     private @Nullable Reader copyInput;
     private @Nullable Writer copyOutput;
+    private @Nullable BinaryCopyStream binaryCopy;
 
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
@@ -312,7 +314,7 @@ public final class DefaultSession implements Session {
         DefaultPreparedSql prepared =
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = context(parameters, cancellation);
-        context.setCopyStreams(copyInput, copyOutput);
+        context.setCopyStreams(copyInput, copyOutput, binaryCopy);
         Pin pin = pinFor(prepared);
         Result result = null;
         try {
@@ -553,6 +555,10 @@ public final class DefaultSession implements Session {
     @Override
     public void setCopyOutput(@Nullable Writer output) {
         copyOutput = output;
+    }
+
+    void setBinaryCopy(@Nullable BinaryCopyStream stream) {
+        binaryCopy = stream;
     }
 
     void warn(String message) {

@@ -80,8 +80,11 @@ final class GenericPlans {
         }
     }
 
-    private final Cache<Key, Candidate> candidates =
-            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
+    private final Cache<Key, Candidate> candidates = Caffeine.newBuilder()
+            .maximumWeight(CAPACITY)
+            .weigher((Key key, Candidate value) -> PlanCache.slots(key.path, key.text, key.types.size()))
+            .executor(Runnable::run)
+            .build();
 
     /** Prepares a statement whose text is not in the plan cache. */
     PreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {

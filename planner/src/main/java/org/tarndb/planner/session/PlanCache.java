@@ -12,6 +12,9 @@ final class PlanCache {
     /** Longer statements are not cached: they use much memory and are rarely repeated. */
     private static final int MAX_SQL_LENGTH = 1 << 16;
 
+    /** At up to 64 bytes per character of SQL, 512 slots take at most 1/16 of the heap. */
+    private static final long SLOT_CHARS = Math.max(1, Runtime.getRuntime().maxMemory() / 16 / 512 / 64);
+
     private record Key(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {}
 
     private final Cache<Key, ParsedStatement> statements;
@@ -19,9 +22,15 @@ final class PlanCache {
     PlanCache(int capacity) {
         // Evict on the calling thread, so that the cache needs no background thread.
         statements = Caffeine.newBuilder()
-                .maximumSize(capacity)
+                .maximumWeight(capacity)
+                .weigher((Key key, ParsedStatement value) -> slots(key.path, key.sql, key.parameterTypes.size()))
                 .executor(Runnable::run)
                 .build();
+    }
+
+    /** Returns how much of a cache's capacity a statement takes. */
+    static int slots(SearchPath path, String sql, int parameterCount) {
+        return (int) (1 + (sql.length() + path.schemas().size() + parameterCount) / SLOT_CHARS);
     }
 
     @Nullable

@@ -49,7 +49,7 @@ record ServerHost(SqlEngine engine, ExternalAccess access) implements Server.Hos
             session.logIn(user);
             Cancellation end = session.newCancellation();
             end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
-            DefaultRemoteSession remote = new DefaultRemoteSession(session, user, client);
+            DefaultRemoteSession remote = new DefaultRemoteSession(session, client);
             engine.addConnection(remote);
             return remote;
         } catch (RuntimeException | Error e) {

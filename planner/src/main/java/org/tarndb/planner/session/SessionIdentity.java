@@ -76,7 +76,13 @@ final class SessionIdentity {
     }
 
     private UserDef current() {
-        return role == null ? sessionUser : role;
+        UserDef assumed = role == null ? sessionUser : role;
+        // An administrator who is demoted or dropped must not keep the privileges of an assumed role.
+        return assumed.id() == authenticated.id()
+                        || authenticated.isBuiltIn()
+                        || new Authorizer(catalog(), authenticated.id()).isAdministrator()
+                ? assumed
+                : authenticated;
     }
 
     private Catalog catalog() {
@@ -94,11 +100,15 @@ final class SessionIdentity {
     /** Applies a statement's rule in the catalog of a view and in the newest catalog, because DDL reads both. */
     void authorize(Statement statement, ReadView view) {
         if (!isAdministrator()) {
-            Authorizer user = authorizer();
-            rules(user, view.catalog()).check(statement);
-            if (user.catalog() != view.catalog()) {
-                rules(user, user.catalog()).check(statement);
-            }
+            authorize(statement, view, catalog());
+        }
+    }
+
+    void authorize(Statement statement, ReadView view, Catalog newest) {
+        Authorizer user = new Authorizer(newest, current().id());
+        rules(user, view.catalog()).check(statement);
+        if (newest != view.catalog()) {
+            rules(user, newest).check(statement);
         }
     }
 

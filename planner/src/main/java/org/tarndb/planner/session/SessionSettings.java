@@ -43,6 +43,9 @@ final class SessionSettings {
             Map.entry("ms", 1L));
 
     private static final int MAX_CUSTOM_PARAMETERS = 10_000;
+    private static final long MAX_CUSTOM_CHARS = Runtime.getRuntime().maxMemory() / 128;
+    /** The server reports some values in a message that libpq limits to 30,000 bytes. */
+    private static final int MAX_BUILT_IN_CHARS = 8192;
 
     /** A parameter whose setter accepts every value that its getter returns. */
     private record Parameter(String defaultValue, Supplier<String> getter, Consumer<String> setter) {}
@@ -310,6 +313,7 @@ final class SessionSettings {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "SET LOCAL " + name + " is not supported")
                     .withHint("Use SET TRANSACTION.");
         }
+        requireRoom(name, value == null ? 0 : value.length());
         Parameter parameter = require(name);
         String before = parameter.getter.get();
         String role = session.identity().role();
@@ -337,6 +341,24 @@ final class SessionSettings {
         Boolean accessMode = name.equals("transaction_read_only") ? Boolean.valueOf(parseBoolean(name, value)) : null;
         session.requireAccessMode(accessMode);
         session.transaction().setNext(accessMode == null ? parseIsolation(value) : null, accessMode);
+    }
+
+    private void requireRoom(String name, int length) {
+        if (length == 0 && parameters.containsKey(name)) {
+            return;
+        }
+        long available = !name.contains(".")
+                ? MAX_BUILT_IN_CHARS
+                : MAX_CUSTOM_CHARS
+                        - storedValues.entrySet().stream()
+                                .filter(other -> !other.getKey().equals(name))
+                                .mapToLong(other -> other.getKey().length()
+                                        + other.getValue().length())
+                                .sum();
+        if (name.length() + length > available) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "configuration parameter is too long")
+                    .withDetail("There is room for " + available + " characters.");
+        }
     }
 
     private static IsolationLevel parseIsolation(String text) {

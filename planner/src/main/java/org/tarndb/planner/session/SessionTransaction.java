@@ -36,6 +36,9 @@ import org.tarndb.txn.view.ReadView;
  * the rest of a script does not run outside its intended transaction.
  */
 final class SessionTransaction {
+    private static final long MAX_SAVEPOINT_BYTES = Runtime.getRuntime().maxMemory() / 8;
+    private static final long BYTES_PER_SAVEPOINT = 128;
+
     private final Database database;
     private final RowEvaluator rowEvaluator;
     private final SessionLocks locks;
@@ -481,8 +484,17 @@ final class SessionTransaction {
 
     TransactionSavepoint setSavepoint(@Nullable String name) {
         requireBlock();
-        TransactionSavepoint savepoint =
-                new TransactionSavepoint(++lastSavepointId, name, current().savepoint(), locks.transactionLockCount());
+        long totalBytes = BYTES_PER_SAVEPOINT
+                + (name == null ? 0 : 2L * name.length())
+                + (savepoints.isEmpty()
+                        ? 0
+                        : savepoints.get(savepoints.size() - 1).totalBytes());
+        if (totalBytes > MAX_SAVEPOINT_BYTES) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
+                    .withHint("Release some with RELEASE SAVEPOINT.");
+        }
+        TransactionSavepoint savepoint = new TransactionSavepoint(
+                ++lastSavepointId, name, current().savepoint(), locks.transactionLockCount(), totalBytes);
 
         savepoints.add(savepoint);
         return savepoint;
@@ -527,6 +539,7 @@ final class SessionTransaction {
         return new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint \"" + name + "\" does not exist");
     }
 
-    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount)
+    /** A savepoint. {@code totalBytes} estimates its size together with all earlier ones. */
+    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount, long totalBytes)
             implements SessionSavepoint {}
 }

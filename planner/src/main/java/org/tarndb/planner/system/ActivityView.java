@@ -15,6 +15,7 @@ import org.tarndb.parser.Passwords;
 import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 
@@ -84,8 +85,8 @@ final class ActivityView {
                 time(activity.transactionStart()),
                 time(activity.queryStart()),
                 time(activity.stateChange()));
-        if (!connection.user().equals(reader.user())
-                && !reader.services().authorizer().isAdministrator()) {
+        Authorizer user = reader.services().authorizer();
+        if (connection.userId() != user.userId() && !user.isAdministrator()) {
             Arrays.fill(row, PUBLIC_COLUMNS, row.length, null);
             row[PUBLIC_COLUMNS] = "<insufficient privilege>";
         }

@@ -204,6 +204,36 @@ class PrivilegeRulesTest {
     }
 
     @Test
+    void asOfSubqueryIsCheckedBeforePlanningEvaluatesIt() {
+        String query = "SELECT 1 FROM pg_class AS OF CSN (SELECT secret FROM t)";
+        for (String prefix :
+                List.of("", "EXPLAIN ", "PREPARE p AS ", "CREATE TEMP VIEW n AS ", "CREATE TEMP TABLE n AS ")) {
+            assertDenied(prefix + query);
+        }
+    }
+
+    @Test
+    void demotedAdministratorLosesAssumedRole() {
+        run(admin, "ALTER USER eve SUPERUSER");
+        run(eve, "SET SESSION AUTHORIZATION tarn");
+        run(admin, "ALTER USER eve NOSUPERUSER");
+        assertDenied("TABLE t");
+    }
+
+    @Test
+    void settingsHaveLimitedSize() {
+        assertEquals(
+                ErrorCode.LIMIT_EXCEEDED,
+                failure("SELECT set_config('application_name', repeat('x', 30000), false)")
+                        .code());
+        assertEquals(
+                ErrorCode.LIMIT_EXCEEDED,
+                failure("SELECT set_config('a.b', repeat('x', "
+                                + Runtime.getRuntime().maxMemory() / 128 + "), false)")
+                        .code());
+    }
+
+    @Test
     void nestedStatementsAreChecked() {
         run(eve, "PREPARE q AS TABLE t");
         assertDenied("EXECUTE q");

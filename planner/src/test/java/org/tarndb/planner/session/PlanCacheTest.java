@@ -98,6 +98,15 @@ class PlanCacheTest {
     }
 
     @Test
+    void holdsFewerLongStatements() {
+        PlanCache cache = new PlanCache(8);
+        for (int i = 0; i < 8; i++) {
+            cache.add(statement("public", "COMMIT" + " ".repeat(65_000 + i)));
+        }
+        assertTrue(cache.size() < 8);
+    }
+
+    @Test
     void skipsVeryLongStatements() {
         PlanCache cache = new PlanCache(8);
         String sql = "COMMIT" + " ".repeat(70_000);

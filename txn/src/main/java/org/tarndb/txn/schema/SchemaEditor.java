@@ -203,6 +203,11 @@ public final class SchemaEditor {
         return statement.catalog();
     }
 
+    /** Returns the newest catalog without this statement's changes, or null if the statement has read that catalog. */
+    public @Nullable Catalog concurrentCatalog() {
+        return statement.concurrentCatalog();
+    }
+
     /**
      * Creates a view, sequence or type. Throws the errors of {@link #reserveName}.
      *

@@ -44,14 +44,14 @@ public final class RunningStatement {
     private final TransactionState transaction;
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
-    private final WriteSet writeSetAtStart;
+    private final Changes changesAtStart;
     private long[] lockedTables = {};
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
         this.cancellation = cancellation;
         this.readVersion = readVersion;
-        this.writeSetAtStart = transaction.changes().writeSet();
+        this.changesAtStart = transaction.changes();
     }
 
     public TransactionState transaction() {
@@ -74,7 +74,13 @@ public final class RunningStatement {
 
     /** Returns the write set without this statement's changes. */
     public WriteSet writeSetAtStart() {
-        return writeSetAtStart;
+        return changesAtStart.writeSet();
+    }
+
+    /** Returns the newest catalog without this statement's changes, or null if no commit has changed it since the read version. */
+    public @Nullable Catalog concurrentCatalog() {
+        Catalog newest = tip().catalog();
+        return newest == readVersion.catalog() ? null : changesAtStart.applyTo(newest);
     }
 
     /** Returns the newest confirmed version. */

@@ -101,6 +101,11 @@ public final class MessageReader {
         return type;
     }
 
+    /** Returns the size limit of a message that is not streamed. */
+    public int maxMessageBytes() {
+        return memory.maxMessageBytes();
+    }
+
     private int readLength(int maxBytes) {
         int length = int32();
         if (length < Integer.BYTES || length > maxBytes) {

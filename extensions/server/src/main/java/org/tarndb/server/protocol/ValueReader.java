@@ -38,11 +38,13 @@ public final class ValueReader {
         if (length == -1) {
             return null;
         }
-        if (!binary) {
-            return type.parse(in.text(length), zone);
-        }
+        return binary ? decode(in.slice(length), type, zone) : type.parse(in.text(length), zone);
+    }
+
+    /** Decodes a binary value that fills the buffer. */
+    static Object decode(ByteBuffer data, SqlType type, ZoneId zone) {
         try {
-            return readBinary(in.slice(length), type, zone);
+            return readBinary(data, type, zone);
         } catch (BufferUnderflowException e) {
             throw invalid(type);
         }

@@ -43,11 +43,7 @@ record CopyFromPlan(
         // Locking can restart the statement, which must happen before any input is consumed.
         scope.rows().lockTable(target.table());
         try (Reader opened = file == null ? null : CopyFiles.open(file, copyFormat(), context)) {
-            Reader input = opened == null ? context.takeCopyInput() : opened;
-            return new Loader(
-                            options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options),
-                            context)
-                    .load(scope);
+            return new Loader(records(opened, context), context).load(scope);
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
@@ -55,7 +51,18 @@ record CopyFromPlan(
 
     @Override
     public CopyFormat copyFormat() {
-        return new CopyFormat(options.columns.size(), options.encoding);
+        return options.format();
+    }
+
+    private RecordReader records(@Nullable Reader opened, StatementContext context) {
+        if (options.binary) {
+            List<SqlType> types = ordinals.stream()
+                    .map(ordinal -> target.table().columns().get(ordinal).type().unconstrained())
+                    .toList();
+            return new BinaryRecordReader(context.takeBinaryCopy(), types, options);
+        }
+        Reader input = opened == null ? context.takeCopyInput() : opened;
+        return options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options);
     }
 
     @Override
@@ -119,17 +126,22 @@ record CopyFromPlan(
         }
 
         private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
-            String field = records.field(index);
+            Object field = records.field(index);
             if (records.isDefault(index)) {
                 if (target.table().columns().get(ordinal).defaultSql() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");
                 }
                 target.assign(defaults.get(ordinal), unused -> null, row, context);
             } else if (field != null) {
-                CopyFiles.requireDecoded(field, options.encoding);
+                if (field instanceof String text) {
+                    CopyFiles.requireDecoded(text, options.encoding);
+                }
                 try {
                     row[ordinal] = target.assign(
-                            ordinal, field, SqlType.VARCHAR, context.session().zone());
+                            ordinal,
+                            field,
+                            records.type(index),
+                            context.session().zone());
                 } catch (TarnException e) { // The cause is the same error without the column name.
                     skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);
                     return false;

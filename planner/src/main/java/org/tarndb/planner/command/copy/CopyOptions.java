@@ -10,11 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.Copy.CopyOption;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -38,6 +40,7 @@ final class CopyOptions {
     /** The names of the copied columns. The bit sets below are indexed like this list. */
     final List<String> columns;
 
+    final boolean binary;
     final boolean csv;
     final char delimiter;
     final char quote;
@@ -62,8 +65,9 @@ final class CopyOptions {
         }
         this.columns = columns;
         String format = choice("format", "text", "csv", "binary");
-        if (format.equals("binary")) {
-            throw StatementErrors.unsupported("COPY format binary", node);
+        binary = format.equals("binary");
+        if (binary && node.file() != null) {
+            throw StatementErrors.unsupported("COPY format binary with a file", node);
         }
         csv = format.equals("csv");
         options.values().forEach(option -> requireApplicable(option, node.from()));
@@ -80,6 +84,23 @@ final class CopyOptions {
         logVerbosity = choice("log_verbosity", "default", "verbose", "silent");
         rejectLimit = rejectLimit();
         requireUnambiguous();
+        if (binary) {
+            rejectTextOptions();
+        }
+    }
+
+    CopyFormat format() {
+        return new CopyFormat(columns.size(), encoding, binary);
+    }
+
+    private void rejectTextOptions() {
+        if (rejectLimit > 0 || Stream.of("delimiter", "null", "default").anyMatch(options::containsKey)) {
+            throw new TarnException(
+                    ErrorCode.SYNTAX_ERROR, "cannot specify DELIMITER, NULL, DEFAULT or ON_ERROR in BINARY mode");
+        }
+        if (header != Header.NONE) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot specify HEADER in BINARY mode");
+        }
     }
 
     private void requireApplicable(CopyOption option, boolean from) {

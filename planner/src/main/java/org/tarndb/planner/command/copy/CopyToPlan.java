@@ -7,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.ExportPlan;
@@ -20,7 +21,9 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
     @Override
     public long export(Rows rows, StatementContext context) {
         try (Writer opened = file == null ? null : CopyFiles.create(file, options.encoding, context)) {
-            return write(rows, opened == null ? context.copyOutput() : new BufferedWriter(opened), context);
+            return options.binary
+                    ? writeBinary(rows, context)
+                    : write(rows, opened == null ? context.copyOutput() : new BufferedWriter(opened), context);
         } catch (CharacterCodingException e) {
             throw new TarnException(
                     ErrorCode.UNTRANSLATABLE_CHARACTER,
@@ -33,7 +36,7 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
 
     @Override
     public CopyFormat copyFormat() {
-        return new CopyFormat(options.columns.size(), options.encoding);
+        return options.format();
     }
 
     /** Writes each row in one call, because the server sends each call as a message. */
@@ -53,6 +56,16 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
             out.append(line(fields, options.forceQuote));
         }
         out.flush();
+        return count;
+    }
+
+    private static long writeBinary(Rows rows, StatementContext context) throws IOException {
+        BinaryCopyStream out = context.takeBinaryCopy();
+        long count = 0;
+        for (; rows.next(); count++) {
+            context.cancellation().throwIfCancelled();
+            out.writeRow(rows);
+        }
         return count;
     }
 

@@ -5,20 +5,23 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
-/** A reader that splits COPY data into records of text fields. Not thread-safe. */
+/** A reader that splits COPY data into records of fields. Not thread-safe. */
 abstract class RecordReader {
+    private static final long MAX_RECORD_CHARS = Runtime.getRuntime().maxMemory() / 8;
     /** Bounds the memory that a missing quote or line break can consume. */
-    static final int MAX_FIELD_CHARS = 64 << 20;
+    static final int MAX_FIELD_CHARS = (int) Math.min(64 << 20, MAX_RECORD_CHARS);
 
     final CopyOptions options;
-    private final @Nullable String[] fields;
+    private final @Nullable Object[] fields;
     private final boolean[] defaults;
     private int count;
+    private long chars;
 
     RecordReader(CopyOptions options) {
         this.options = options;
-        this.fields = new @Nullable String[options.columns.size()];
+        this.fields = new @Nullable Object[options.columns.size()];
         this.defaults = new boolean[fields.length];
     }
 
@@ -44,6 +47,7 @@ abstract class RecordReader {
     /** Advances to the next record, which must have one field per column. */
     final boolean next() throws IOException {
         count = 0;
+        chars = 0;
         if (!read()) {
             return false;
         }
@@ -57,7 +61,11 @@ abstract class RecordReader {
         return true;
     }
 
-    final void add(@Nullable String value, boolean isDefault) {
+    final void add(@Nullable Object value, boolean isDefault) {
+        chars += value instanceof String text ? text.length() : 0;
+        if (chars > MAX_RECORD_CHARS) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "row is longer than " + MAX_RECORD_CHARS + " characters");
+        }
         if (count < fields.length) {
             fields[count] = value;
             defaults[count] = isDefault;
@@ -65,8 +73,13 @@ abstract class RecordReader {
         count++;
     }
 
-    final @Nullable String field(int index) {
+    final @Nullable Object field(int index) {
         return fields[index];
+    }
+
+    /** Returns the type of a field's values. */
+    SqlType type(int index) {
+        return SqlType.VARCHAR;
     }
 
     final boolean isDefault(int index) {

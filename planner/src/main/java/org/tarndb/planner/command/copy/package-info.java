@@ -1,4 +1,4 @@
-/** The COPY statement, with PostgreSQL's text and CSV formats. */
+/** The COPY statement, with PostgreSQL's text, CSV and binary formats. */
 @NullMarked
 package org.tarndb.planner.command.copy;
 

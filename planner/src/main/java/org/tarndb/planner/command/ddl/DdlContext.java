@@ -16,6 +16,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -74,8 +75,15 @@ record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Makes the current user the owner of a new object. */
     void own(SchemaObject object) {
+        // The schema may have been replaced while the statement waited for its lock.
+        latestAuthorizer().requireOnSchema(object.name().schema(), Privilege.CREATE);
         schema().access()
                 .setOwner(ObjectAddress.of(object), session.authorizer().userId());
+    }
+
+    /** Returns the current user's privileges in the newest catalog, for checks after a lock wait. */
+    Authorizer latestAuthorizer() {
+        return new Authorizer(catalog(), session.authorizer().userId());
     }
 
     Dependencies dependencies() {

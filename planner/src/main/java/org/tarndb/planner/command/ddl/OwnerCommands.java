@@ -62,18 +62,14 @@ final class OwnerCommands {
 
     static void reassign(DdlContext ddl, ReassignOwned node) {
         long owner = UserCommands.resolve(ddl, node.owner());
-        for (ObjectAddress address : ownedBy(ddl, resolve(ddl, node.users()))) {
-            SchemaObject object = ddl.catalog().object(address.id());
-            if (object != null) {
-                ddl.schema().lock(object, LockMode.EXCLUSIVE);
-            }
+        for (ObjectAddress address : lockOwnedBy(ddl, resolve(ddl, node.users()))) {
             setOwner(ddl, address, owner);
         }
     }
 
     static void drop(DdlContext ddl, DropOwned node) {
         List<Long> users = resolve(ddl, node.users());
-        List<ObjectAddress> owned = ownedBy(ddl, users);
+        List<ObjectAddress> owned = lockOwnedBy(ddl, users);
         boolean cascade = node.behavior() == DropBehavior.CASCADE;
         ddl.dependencies()
                 .drop(
@@ -96,6 +92,23 @@ final class OwnerCommands {
         return names.stream()
                 .map(name -> UserCommands.requireNotBuiltIn(UserCommands.actAs(ddl, name)))
                 .distinct()
+                .toList();
+    }
+
+    /** Locks the objects of users, and returns those that did not change their owner during the wait. */
+    private static List<ObjectAddress> lockOwnedBy(DdlContext ddl, List<Long> users) {
+        List<ObjectAddress> owned = ownedBy(ddl, users);
+        for (ObjectAddress address : owned) {
+            SchemaObject object = ddl.catalog().object(address.id());
+            if (object != null) {
+                ddl.schema().lock(object, LockMode.EXCLUSIVE);
+            } else if (address.kind() == ObjectKind.SCHEMA) {
+                ddl.schema().lockSchema(address.name());
+            }
+        }
+        AccessControl access = ddl.catalog().access();
+        return owned.stream()
+                .filter(address -> users.contains(access.acl(address).owner()))
                 .toList();
     }
 

@@ -91,6 +91,8 @@ public final class TableCommands {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);
             ddl.schema().addForeignKey(table, specs.foreignKey(foreignKey, names));
+            // The name may denote another table after a lock wait.
+            ddl.latestAuthorizer().require(ddl.latestNames().requireTable(foreignKey.table()), Privilege.REFERENCES);
         }
         setOnCommit(ddl, table, node.onCommit());
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.PointInTime;
@@ -57,6 +58,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private @Nullable OpenSnapshots snapshots;
     private @Nullable Reader copyInput;
     private @Nullable Writer copyOutput;
+    private @Nullable BinaryCopyStream binaryCopy;
     private boolean copyInputTaken;
 
     /**
@@ -184,20 +186,35 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     }
 
     /** Sets the streams that COPY uses as STDIN and STDOUT. */
-    public void setCopyStreams(@Nullable Reader input, @Nullable Writer output) {
+    public void setCopyStreams(@Nullable Reader input, @Nullable Writer output, @Nullable BinaryCopyStream binary) {
+        binaryCopy = binary;
         copyInput = input;
         copyOutput = output;
     }
 
     /** Returns STDIN. Fails if the statement has been restarted, because the data cannot be read again. */
     public Reader takeCopyInput() {
+        requireFirstCopyAttempt();
+        return requireStream(copyInput, "FROM STDIN");
+    }
+
+    /** Returns the binary STDIN or STDOUT. Fails like {@link #takeCopyInput}. */
+    public BinaryCopyStream takeBinaryCopy() {
+        requireFirstCopyAttempt();
+        if (binaryCopy == null) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "COPY format binary is supported only on network connections");
+        }
+        return binaryCopy;
+    }
+
+    private void requireFirstCopyAttempt() {
         if (copyInputTaken) {
             throw new TarnException(
                             ErrorCode.SERIALIZATION_FAILURE, "could not complete COPY due to a concurrent change")
                     .withHint("Retry the transaction.");
         }
         copyInputTaken = true;
-        return requireStream(copyInput, "FROM STDIN");
     }
 
     public Writer copyOutput() {

@@ -1,0 +1,65 @@
+package org.tarndb.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.tarndb.server.TestServer.assertState;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.sql.Connection;
+import java.util.HexFormat;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+import org.postgresql.copy.CopyManager;
+
+/** COPY in the binary format that the PostgreSQL manual specifies. */
+class BinaryCopyTest {
+    private static final String HEADER = "5047434f50590aff0d0a000000000000000000";
+    private static final String SEVEN = "00020000000400000007";
+    private static final String ROWS = SEVEN + "000000026162" + SEVEN + "ffffffff";
+
+    @Test
+    void copiesValidDataAndLoadsNothingFromInvalidData() throws Exception {
+        try (TestServer server = new TestServer();
+                Connection connection = server.connect("")) {
+            CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+            server.run("CREATE TABLE t (n int, v varchar(2))");
+            assertState("22P04", () -> load(copy, ROWS));
+            Map.of(
+                            "0001",
+                            "22P04",
+                            "ffff00",
+                            "22P04",
+                            SEVEN + "0000000261",
+                            "22P04",
+                            SEVEN + "fffffffe",
+                            "22P04",
+                            SEVEN + "7fffffff",
+                            "54000",
+                            SEVEN + "00000003616263",
+                            "22001",
+                            "0002000000050000000000",
+                            "22P03")
+                    .forEach((tail, state) -> assertState(state, () -> load(copy, HEADER + ROWS + tail)));
+            assertEquals(HEADER + "ffff", export(copy));
+
+            assertEquals(2, load(copy, HEADER + ROWS + "ffff"));
+            assertEquals("7,ab,7,null", server.run("TABLE t"));
+            assertEquals(HEADER + ROWS + "ffff", export(copy));
+            assertState("0A000", () -> server.run("COPY t TO STDOUT (FORMAT binary)"));
+        }
+    }
+
+    private static long load(CopyManager copy, String hex) throws Exception {
+        return copy.copyIn(
+                "COPY t FROM STDIN (FORMAT binary)",
+                new ByteArrayInputStream(HexFormat.of().parseHex(hex)),
+                3);
+    }
+
+    private static String export(CopyManager copy) throws Exception {
+        ByteArrayOutputStream data = new ByteArrayOutputStream();
+        copy.copyOut("COPY t TO STDOUT BINARY", data);
+        return HexFormat.of().formatHex(data.toByteArray());
+    }
+}
