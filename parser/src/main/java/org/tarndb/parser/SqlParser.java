@@ -28,7 +28,8 @@ import org.tarndb.parser.grammar.Tokenizer;
 public final class SqlParser {
 
     /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
-    private static final int MAX_TOKENS = 1_000_000;
+    private static final int MAX_TOKENS =
+            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
 
     /**
      * Parses one statement, optionally followed by semicolons.
