@@ -283,6 +283,26 @@ class BulkTransactionsTest {
     }
 
     @Test
+    void rollbackFreesDiskSpaceWhileDumpsFail() {
+        Transaction large = db.begin();
+        run(() -> insert(large, 1000, 1200));
+        files.fail(
+                SimulatedFileSystem.Operation.WRITE,
+                "**/checkpoint/*",
+                0,
+                SimulatedFileSystem.ALWAYS,
+                SimulatedFileSystem.Fault.DISK_FULL);
+        run(() -> rows(0, 300).keySet().forEach(a -> commit(small -> insert(small, a, a + 1))));
+        assertTrue(files.allFiles().toString().contains(".run"));
+
+        db.scheduler.advance(TimeUnit.MINUTES.toNanos(1));
+        run(large::rollback);
+
+        assertFalse(files.allFiles().toString().contains(".run"));
+        assertRows(rows(0, 300));
+    }
+
+    @Test
     void replicatesTruncationAndSpilledChanges() {
         try (SimulatedCluster cluster = new SimulatedCluster(OPTIONS, BuildOptions.DEFAULT)) {
             cluster.write((node, load) -> {

@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -190,6 +191,51 @@ class LsmBuildTest {
         write(transaction -> LongStream.range(0, ROWS).forEach(a -> db.update(transaction, a, a + offset)));
         db.run("dump", db.database::dump);
         db.run("compact", db.database::compact);
+    }
+
+    /** A spilled commit can restart a build, which the journal does not record. */
+    @Test
+    void recoversDuplicateAdmittedAfterBuildRestarted() {
+        load();
+        db.startBuild("I", true);
+        manualBuild().step();
+        db.run("checkpoint", db.database::checkpoint);
+        long tableId = db.table().id();
+        IndexVersion restarted = IndexVersion.startBuild(entries().indexId());
+        db.pipeline()
+                .prepareLocal(tip -> tip.withTable(
+                        tableId, Objects.requireNonNull(tip.table(tableId)).withIndex(restarted)));
+        write(transaction -> db.update(transaction, 1, 0L));
+
+        assertOnlyBuildFailsAfterCrash();
+    }
+
+    @Test
+    void recoversDuplicateInCommitThatSpillsOnlyDuringReplay() {
+        db.close();
+        files = new SimulatedFileSystem();
+        db = TestDatabase.onFiles(
+                1,
+                files,
+                DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 16 << 20, 0)),
+                STEPS,
+                name -> name.startsWith("tarn-build"));
+        Transaction early = db.begin();
+        LongStream.range(0, ROWS).forEach(a -> db.insert(early, a, a / 2));
+        db.startBuild("I", true);
+        db.run("commit", early::commit);
+
+        assertOnlyBuildFailsAfterCrash();
+    }
+
+    private void assertOnlyBuildFailsAfterCrash() {
+        Map<Long, ?> committed = db.rows();
+        reopen(files.crash(1));
+        assertEquals(committed, db.rows());
+        assertEquals(
+                ErrorCode.UNIQUE_VIOLATION,
+                Objects.requireNonNull(runBuild().failure()).code());
+        db.checkInvariants();
     }
 
     @Test
