@@ -3,11 +3,9 @@ package org.tarndb.txn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -21,9 +19,7 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.NamedStore;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.ClusterOptions;
@@ -96,15 +92,8 @@ public final class Database implements AutoCloseable {
         for (PublicationDef publication : version.catalog().publications().values()) {
             version = version.withCatalog(version.catalog().withoutPublication(publication.name()));
         }
-        for (TableDef table : version.catalog().tables()) {
-            for (IndexDef index : table.indexes()) {
-                if (!index.isActive()) {
-                    TableVersion data = Objects.requireNonNull(version.table(table.id()));
-                    version = version.withTable(table.id(), data.withIndex(IndexVersion.startBuild(index.id())));
-                }
-            }
-        }
-        return new Database(DatabaseRuntime.startInMemory(name, env(), options, BuildOptions.DEFAULT, null, version));
+        return new Database(DatabaseRuntime.startInMemory(
+                name, env(), options, BuildOptions.DEFAULT, null, version.withBuildsRestarted()));
     }
 
     /**
@@ -411,7 +400,7 @@ public final class Database implements AutoCloseable {
 
     /**
      * Aborts active transactions, waits for prepared commits, and releases the directory. Unfinished index builds
-     * restart when the database is reopened. Idempotent.
+     * resume when the database is reopened. Idempotent.
      *
      * @throws TarnException if the last journal records could not be made durable; the directory is still released
      */

@@ -14,14 +14,6 @@ record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
 
     private static final int VALUE_BYTES = 20;
 
-    static Memtable of(Tree<byte[]> tree) {
-        long bytes = 0;
-        for (Cursor<byte[]> cursor = tree.cursor(KeyRange.all()); cursor.next(); ) {
-            bytes += entryBytes(cursor.keyEnd() - cursor.keyStart(), cursor.value());
-        }
-        return new Memtable(tree, bytes);
-    }
-
     /** Returns the estimated heap size of an entry, or 0 if the value is null. */
     static long entryBytes(int keyLength, byte @Nullable [] value) {
         return value == null

@@ -8,7 +8,6 @@ import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeCheck;
 
 /**
@@ -40,11 +39,6 @@ public final class SortedStore {
 
     public static SortedStore empty() {
         return EMPTY;
-    }
-
-    /** Returns a store with the entries of a tree. Takes linear time to measure the tree, but does not copy it. */
-    public static SortedStore of(Tree<byte[]> tree) {
-        return new SortedStore(Representation.onHeap(Memtable.of(tree)), tree.size());
     }
 
     /** Returns the exact number of entries. */
@@ -153,11 +147,6 @@ public final class SortedStore {
         // A stack identifies the versions of one store, so unrelated stores must not share that of the empty store.
         return new StoreEditor(
                 this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all()), this);
-    }
-
-    /** Returns the union with a store that has never held a key of this one. Runs are shared, not copied. */
-    public SortedStore overlay(SortedStore upper) {
-        return isEmpty() ? upper : with(upper.representation.layers(), upper.size);
     }
 
     /** Returns this store with changes applied. The layers are ordered newest first. */

@@ -69,11 +69,6 @@ public final class StoreEditor {
         size++;
     }
 
-    /** Changes the value of a key that is known to be present. */
-    public void replace(byte[] key, byte[] value) {
-        write(key, value);
-    }
-
     /** Removes a key that is known to be present. */
     public void delete(byte[] key) {
         write(key, null);

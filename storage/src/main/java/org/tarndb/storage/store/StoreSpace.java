@@ -68,13 +68,6 @@ public final class StoreSpace {
         return isOnDisk() ? memtableBytes / 4 : Long.MAX_VALUE;
     }
 
-    /** Calls {@link #spill} if the store exceeds {@link #privateHeapBytes}. */
-    public void spillIfLarge(SortedStore store, Runnable cancellationCheck) {
-        if (store.heapBytes() > privateHeapBytes()) {
-            spill(store, cancellationCheck);
-        }
-    }
-
     /**
      * Dumps and compacts a store that is not installed in a version, in the calling thread. Other versions of the store
      * and existing editors are unaffected. Does nothing in a space on the heap.

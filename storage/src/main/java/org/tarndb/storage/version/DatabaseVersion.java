@@ -197,6 +197,20 @@ public final class DatabaseVersion {
         return changed;
     }
 
+    /** Returns a copy in which the indexes that are not active yet have no entries, so that their builds start over. */
+    public DatabaseVersion withBuildsRestarted() {
+        DatabaseVersion version = this;
+        for (TableDef table : catalog().tables()) {
+            for (IndexDef index : table.indexes()) {
+                TableVersion data = version.table(table.id());
+                if (data != null && !index.isActive()) {
+                    version = version.withTable(table.id(), data.withIndex(IndexVersion.startBuild(index.id())));
+                }
+            }
+        }
+        return version;
+    }
+
     public DatabaseVersion withoutTable(long tableId) {
         int index = Arrays.binarySearch(tableIds, tableId);
         if (index < 0) {

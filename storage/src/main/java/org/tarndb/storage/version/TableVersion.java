@@ -21,7 +21,7 @@ public final class TableVersion {
         return EMPTY;
     }
 
-    /** Returns the tree that maps row keys to encoded rows. */
+    /** Returns the store that maps row keys to encoded rows. */
     public SortedStore rows() {
         return rows;
     }

@@ -113,7 +113,7 @@ class SortedStoreModelTest {
                     editor.delete(key);
                     loader.delete(key);
                 } else if (previous != null) {
-                    editor.replace(key, value);
+                    editor.change(key, true, value);
                     loader.replace(key, value);
                 } else if (!deletes) {
                     editor.insert(key, value);

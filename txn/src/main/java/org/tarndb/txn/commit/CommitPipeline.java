@@ -37,7 +37,7 @@ import org.tarndb.txn.status.TransactionStatus;
  * The total order of commits: the confirmed version, the tip, and the limbo between them. See the package documentation
  * for the protocol.
  *
- * <p>Thread-safe. Application threads prepare commits, and the journal thread confirms them or rolls them back, all
+ * <p>Thread-safe. Application threads prepare commits, and the journal's writer confirms them or rolls them back, all
  * under the commit latch. The tip and the confirmed version are read without the latch.
  */
 public final class CommitPipeline implements Journal.Listener {
@@ -408,7 +408,7 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    /** Returns all versions from the confirmed version to the tip, for checking invariants. */
+    /** Returns all versions from the confirmed version to the tip. */
     public List<DatabaseVersion> openVersions() {
         latch.lock();
         try {

@@ -159,8 +159,9 @@ final class SpilledRows {
                 }
             }
             IndexVersion existing = indexIn(before, index);
-            return sorter.write(
-                    existing.cursor(), checksUniqueness ? new UniqueCheck(index, existing.entries()) : entry -> {});
+            // An index that covers no rows accepts every key, which recovery relies on. Its build finds the duplicates.
+            boolean checked = checksUniqueness && existing.cursor() != BuildCursor.START;
+            return sorter.write(existing.cursor(), checked ? new UniqueCheck(index, existing.entries()) : entry -> {});
         }
     }
 

@@ -260,8 +260,8 @@ public final class Checkpointer implements MaintenanceScheduler {
             for (Request request; (request = requests.peek()) != null; requests.remove()) {
                 serve(request);
             }
-            if (!closed) {
-                attempt(this::doDueWork);
+            if (!closed && attempt(this::doDueWork) != null) {
+                attempt(maintenance::sweep); // Obsolete runs may be what fills the disk.
             }
         } else if (maintenance.isCompacting()) {
             pace();

@@ -8,6 +8,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.commit.KeyGuard;
@@ -45,7 +46,7 @@ public final class Replay {
         try {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
-                    : ChangeApplier.apply(version, commit.changes(), KeyGuard.NONE, sorts);
+                    : recover(version, commit.changes());
             return new Commit(changed.withCsn(csn), commit.id());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
@@ -66,6 +67,21 @@ public final class Replay {
                                     + (e instanceof TarnException cause ? cause.primaryMessage() : e.getMessage()),
                             e)
                     .withHint("Restore the database from a backup.");
+        }
+    }
+
+    /**
+     * Applies committed changes. Build progress is not journaled, so an unfinished index can reject a duplicate that it
+     * admitted before the crash. The builds then start over, and fail if the duplicate still exists.
+     */
+    private DatabaseVersion recover(DatabaseVersion version, Changes changes) {
+        try {
+            return ChangeApplier.apply(version, changes, KeyGuard.NONE, sorts);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNIQUE_VIOLATION) {
+                throw e;
+            }
+            return ChangeApplier.apply(version.withBuildsRestarted(), changes, KeyGuard.NONE, sorts);
         }
     }
 

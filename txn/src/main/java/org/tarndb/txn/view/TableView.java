@@ -40,9 +40,9 @@ public interface TableView {
         return count();
     }
 
-    /** Returns the number of rows in the range in O(log n) time, ignoring the write set. */
+    /** Estimates the number of rows in the range in O(log n) time, ignoring the write set. */
     long estimate(KeyRange range);
 
-    /** Returns the number of index entries in the range in O(log n) time, ignoring the write set. */
+    /** Estimates the number of index entries in the range in O(log n) time, ignoring the write set. */
     long estimate(IndexDef index, KeyRange range);
 }
