@@ -21,7 +21,7 @@ import org.postgresql.PGConnection;
  * receiving reads and writes.
  */
 final class Clients implements AutoCloseable {
-    private static final int WRITERS_PER_NODE = 2;
+    private static final int WRITERS_PER_NODE = 4;
     private static final long TICK_MILLIS = 100;
 
     /** Deadlocks, lock timeouts and full disks. */
@@ -89,8 +89,7 @@ final class Clients implements AutoCloseable {
                     running.readLock().unlock();
                 }
                 // Slow down on a busy machine, which needs its processors for elections and restarts.
-                Thread.sleep(
-                        Math.min(3 * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), 5 * TICK_MILLIS));
+                Thread.sleep(Math.min(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), 2 * TICK_MILLIS));
             }
         }
     }
@@ -137,7 +136,7 @@ final class Clients implements AutoCloseable {
 
     /** Returns a condition that holds once more writes have committed than can be running now. */
     LocalCluster.Condition progress() {
-        int target = counts.getOrDefault("writes", 0) + WRITERS_PER_NODE;
+        int target = counts.getOrDefault("writes", 0) + 2 * WRITERS_PER_NODE;
         return () -> counts.getOrDefault("writes", 0) > target;
     }
 

@@ -23,6 +23,8 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
         BLOCK_REQUESTS,
         /** Two nodes reach each other only through the third. */
         BRIDGE,
+        /** The victim is isolated until the others have truncated the log that it needs. */
+        OUTRUN,
         SPLIT_ALL,
         FULL_DISK,
         TRANSFER,
@@ -47,6 +49,7 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
                 follower.start();
                 administer("42710", "SELECT tarn_cluster_add(?, ?)", follower.name(), follower.peerAddress());
             }
+            case OUTRUN -> truncateLog(cluster.except(victim));
             case TRANSFER, KILL_ALL -> {}
         }
         if (fault == Fault.PAUSE) {
@@ -62,7 +65,7 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
         switch (fault) {
             case KILL -> victim.kill();
             case PAUSE -> shell("kill -STOP " + victim.pid());
-            case ISOLATE -> network.isolate(victim);
+            case ISOLATE, OUTRUN -> network.isolate(victim);
             case MUTE -> network.block(link -> link.from() == victim);
             case DEAFEN -> network.block(link -> link.to() == victim);
             case BLOCK_REQUESTS -> network.block(link -> link.from() == victim && !link.replies());
@@ -81,6 +84,18 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
                 });
             case WIPE -> victim.wipe();
             case KILL_ALL -> cluster.nodes().forEach(LocalNode::kill);
+        }
+    }
+
+    /** Fills a log segment before each of three checkpoints. Nodes keep the log since the checkpoint before the latest. */
+    private void truncateLog(List<LocalNode> majority) throws InterruptedException {
+        cluster.leaderAmong(majority);
+        for (int i = 0; i < 3; i++) {
+            cluster.runIdempotent(
+                    "CREATE TABLE IF NOT EXISTS ballast AS SELECT repeat('x', 50000) FROM generate_series(1, 50)");
+            cluster.runIdempotent("DROP TABLE IF EXISTS ballast");
+            cluster.runIdempotent("CHECKPOINT");
+            cluster.await("commits after a checkpoint", clients.progress());
         }
     }
 

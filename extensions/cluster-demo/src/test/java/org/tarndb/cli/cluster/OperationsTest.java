@@ -27,7 +27,6 @@ import org.tarndb.cli.TarnCommand;
 import org.tarndb.cli.support.Commands;
 
 /** Follows docs/guide/replication.md on real processes. */
-@Tag("interop")
 @EnabledOnOs(OS.LINUX)
 @Timeout(600)
 class OperationsTest {
@@ -58,11 +57,13 @@ class OperationsTest {
     }
 
     @Test
+    @Tag("interop")
     void demoVerifiesAllNodes() {
         run(new ClusterDemo(), 0, "(?s)SIGKILL.*new leader.*identical rows", "--rows=5000");
     }
 
     @Test
+    @Tag("interop")
     void poolFollowsFailoversAndRollingRestart() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, LocalCluster.QUICK_START, PATIENT);
                 Network network = new Network(cluster);
@@ -125,6 +126,7 @@ class OperationsTest {
     }
 
     @Test
+    @Tag("interop")
     void commandsChangeAndRecoverCluster() throws Exception {
         try (LocalCluster cluster = new LocalCluster(directory, LocalCluster.QUICK_START, PATIENT)) {
             LocalNode first = cluster.start();
