@@ -33,7 +33,7 @@ class FaultToleranceTest {
     private static final List<Fault> SHORT_RUN =
             List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.KILL, Fault.REPLACE);
 
-    private static final Set<Fault> SLOW = Set.of(Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
+    private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
 
     private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
