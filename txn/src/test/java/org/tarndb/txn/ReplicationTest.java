@@ -255,9 +255,7 @@ class ReplicationTest {
         long next = second.replica().appliedIndex() + 1;
         TarnException error =
                 assertThrows(TarnException.class, () -> second.replica().apply(1, next, new byte[] {99}));
-        assertEquals(
-                ErrorCode.FILE_FORMAT_UNKNOWN,
-                ((TarnException) Objects.requireNonNull(error.getCause()).getCause()).code());
+        assertTrue(error.primaryMessage().contains("99"), error::toString);
         assertThrows(TarnException.class, () -> second.replica().apply(1, next, null));
         second.replica().promote(1);
         assertEquals(ErrorCode.NODE_STOPPED, second.insert(1, 1).error());

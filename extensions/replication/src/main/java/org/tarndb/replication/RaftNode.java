@@ -60,7 +60,9 @@ final class RaftNode implements AutoCloseable {
     private final RaftServer.Division division;
 
     /** The index of the checkpoint before the latest. Later entries are kept for followers that lag. */
-    private long purgeIndex = -1;
+    private long previousCheckpointIndex;
+
+    private long purgedIndex;
 
     private long observedIndex;
     private int stalledTicks;
@@ -122,11 +124,16 @@ final class RaftNode implements AutoCloseable {
         if (previous < checkpointed.index()
                 && checkpointed.index() <= machine.getLastAppliedTermIndex().getIndex()) {
             machine.setCheckpoint(checkpointed);
-            purgeIndex = previous;
+            previousCheckpointIndex = previous;
         }
-        if (purgeIndex >= 0 && !service.hasTransfers()) {
-            division.getRaftLog().purge(purgeIndex);
-            purgeIndex = -1;
+        long appliedByAll =
+                statuses().stream().mapToLong(NodeStatus::appliedIndex).min().orElseThrow();
+        // The entry before a follower's next one is still needed to match the logs.
+        long index = Math.max(
+                previousCheckpointIndex, Math.min(machine.getLatestSnapshot().getIndex(), appliedByAll - 1));
+        if (index > purgedIndex && !service.hasTransfers()) {
+            division.getRaftLog().purge(index);
+            purgedIndex = index;
         }
     }
 
