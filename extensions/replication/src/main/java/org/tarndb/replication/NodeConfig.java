@@ -144,6 +144,7 @@ final class NodeConfig {
         GrpcConfigKeys.Server.setHost(properties, bind.getHostString());
         GrpcConfigKeys.Server.setPort(properties, bind.getPort());
         RaftServerConfigKeys.setStorageDir(properties, List.of(storage.toFile()));
+        RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         configureTimeouts(properties);
         configureLog(properties);
         return properties;

@@ -45,7 +45,8 @@ final class PeerService implements AutoCloseable {
             reader.requireVersion(VERSION);
             switch (Request.valueOf(reader.getString())) {
                 case REPORT -> node.report().write(reply);
-                case READ_INDEX -> reply.putLong(Calls.await(node.leaderReadIndex(), WAIT_NANOS, Cancellation.never()));
+                case READ_INDEX ->
+                    reply.putLong(Calls.await(node.followerReadIndex(), WAIT_NANOS, Cancellation.never()));
                 case BEGIN_TRANSFER -> reply.putString(Member.format(beginTransfer(reader.getString())));
                 case NEXT_CHUNK -> reply.putBytes(nextChunk(reader.getString()));
             }

@@ -3,6 +3,7 @@ package org.tarndb.replication;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -11,8 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
@@ -45,6 +48,7 @@ final class RaftNode implements AutoCloseable {
     private static final long USABLE_LEASE_NANOS = LEASE_NANOS * 9 / 10;
 
     private static final int MAX_STALLED_TICKS = 100;
+    private static final int ANNOUNCE_WAIT_MILLIS = 30;
 
     private final NodeContext context;
     private final Replica replica;
@@ -53,6 +57,7 @@ final class RaftNode implements AutoCloseable {
     private final RaftGroupId group;
     private final ClientId clientId = ClientId.randomId();
     private final Conditions conditions = new Conditions();
+    private final AtomicLong announcedIndex = new AtomicLong();
     private final PeerMonitor peers;
     private final PeerService service;
     private final ReplicaStateMachine machine;
@@ -229,15 +234,52 @@ final class RaftNode implements AutoCloseable {
     /** Appends an entry and waits until it is applied. After an exception, the entry may or may not be in the log. */
     void append(Proposal proposal) throws IOException {
         await(
-                server.submitClientRequestAsync(RaftClientRequest.newBuilder()
-                        .setClientId(clientId)
-                        .setServerId(self.id())
-                        .setGroupId(group)
-                        .setCallId(CallId.getAndIncrement())
-                        .setType(RaftClientRequest.writeRequestType())
-                        .setMessage(new ReplicaStateMachine.ProposalMessage(proposal))
-                        .build()),
+                submit(RaftClientRequest.writeRequestType(), new ReplicaStateMachine.ProposalMessage(proposal)),
                 context.closing());
+    }
+
+    private CompletableFuture<RaftClientReply> submit(RaftClientRequest.Type type, Message message) throws IOException {
+        return server.submitClientRequestAsync(RaftClientRequest.newBuilder()
+                .setClientId(clientId)
+                .setServerId(self.id())
+                .setGroupId(group)
+                .setCallId(CallId.getAndIncrement())
+                .setType(type)
+                .setMessage(message)
+                .build());
+    }
+
+    /** Sends a new commit index to the followers before the next heartbeat is due, as a side effect of a Ratis read. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void announceCommit(long index) {
+        try {
+            // Ratis announces each index only once, and not to a follower whose append is still in flight.
+            for (int waited = 0; waited < ANNOUNCE_WAIT_MILLIS && !isOnReachableFollowers(index); waited++) {
+                Calls.pause(1, context.closing());
+            }
+            submit(RaftClientRequest.readRequestType(), Message.EMPTY);
+        } catch (IOException | RuntimeException e) {
+            // The node is stopping. The next leader's heartbeat has the same effect.
+        }
+    }
+
+    private boolean isOnReachableFollowers(long index) {
+        long[] matched = division.getInfo().getFollowerMatchIndices();
+        return matched == null
+                || Arrays.stream(matched).filter(match -> match >= index).count()
+                        >= others().stream()
+                                .filter(peer -> peers.status(peer).role() == NodeStatus.Role.FOLLOWER)
+                                .count();
+    }
+
+    /** Returns the read index for a follower, and helps the follower to reach it. */
+    CompletableFuture<Long> followerReadIndex() {
+        return leaderReadIndex().thenApply(index -> {
+            if (announcedIndex.getAndAccumulate(index, Math::max) < index) {
+                context.executor().execute(() -> announceCommit(index));
+            }
+            return index;
+        });
     }
 
     /** Returns a future that completes when the replica has every entry committed so far (Raft dissertation, 6.4). */

@@ -161,6 +161,9 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> query(Message request) {
+        if (request.size() == 0) {
+            return CompletableFuture.completedFuture(request);
+        }
         return CompletableFuture.supplyAsync(
                 () -> Message.valueOf(UnsafeByteOperations.unsafeWrap(
                         service.serve(request.getContent().toByteArray()))),
