@@ -30,6 +30,9 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
@@ -48,6 +51,7 @@ final class RaftNode implements AutoCloseable {
     private static final long USABLE_LEASE_NANOS = LEASE_NANOS * 9 / 10;
 
     private static final int MAX_STALLED_TICKS = 100;
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int ANNOUNCE_WAIT_MILLIS = 30;
 
     private final NodeContext context;
@@ -368,14 +372,10 @@ final class RaftNode implements AutoCloseable {
 
     void transferLeadership(String successor, Cancellation cancellation) throws IOException {
         long timeoutMillis = 3 * context.config().options.electionTimeout().toMillis();
+        TransferLeadershipRequest request = new TransferLeadershipRequest(
+                clientId, self.id(), group, CallId.getAndIncrement(), RaftPeerId.valueOf(successor), timeoutMillis);
         await(
-                server.transferLeadershipAsync(new TransferLeadershipRequest(
-                        clientId,
-                        self.id(),
-                        group,
-                        CallId.getAndIncrement(),
-                        RaftPeerId.valueOf(successor),
-                        timeoutMillis)),
+                server.transferLeadershipAsync(request).copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS),
                 cancellation);
     }
 
@@ -401,7 +401,26 @@ final class RaftNode implements AutoCloseable {
     public void close() {
         machine.stepDown();
         replica.setLeader(null);
-        IOUtils.cleanup(null, server);
+        closeServer();
         service.close();
+    }
+
+    /** After it has closed the log, Ratis waits up to a day for its request handlers, unless it is interrupted. */
+    private void closeServer() {
+        Signal closed = new Signal();
+        Thread closer = new Thread(
+                () -> {
+                    try {
+                        IOUtils.cleanup(null, server);
+                    } finally {
+                        closed.set();
+                    }
+                },
+                "tarn-replication-shutdown");
+        closer.start();
+        Waits waits = Waits.parking(Clock.system());
+        while (!waits.awaitUninterruptibly(closed, Clock.system().deadlineAfter(CLOSE_NANOS))) {
+            closer.interrupt();
+        }
     }
 }

@@ -278,7 +278,7 @@ final class RatisLog implements ReplicatedLog {
         closing.cancel(new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed"));
         queued.release();
         loops.forEach(CompletableFuture::join);
-        // Ratis abandons its shutdown if the thread is interrupted.
+        // An interrupt would abandon the handover.
         boolean interrupted = Thread.interrupted();
         try {
             running().handOver();
