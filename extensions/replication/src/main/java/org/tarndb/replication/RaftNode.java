@@ -51,7 +51,7 @@ final class RaftNode implements AutoCloseable {
     private static final long USABLE_LEASE_NANOS = LEASE_NANOS * 9 / 10;
 
     private static final int MAX_STALLED_TICKS = 100;
-    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long CLOSE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int ANNOUNCE_WAIT_MILLIS = 30;
 
     private final NodeContext context;
@@ -405,13 +405,16 @@ final class RaftNode implements AutoCloseable {
         service.close();
     }
 
-    /** After it has closed the log, Ratis waits up to a day for its request handlers, unless it is interrupted. */
+    /**
+     * Works around a deadlock in Ratis 3.3: closing the log joins the cache eviction thread while holding a lock that this
+     * thread may be waiting for. An interrupt ends the join, and is safe once no entry is being applied.
+     */
     private void closeServer() {
         Signal closed = new Signal();
         Thread closer = new Thread(
                 () -> {
                     try {
-                        IOUtils.cleanup(null, server);
+                        IOUtils.cleanup(null, division);
                     } finally {
                         closed.set();
                     }
@@ -419,8 +422,13 @@ final class RaftNode implements AutoCloseable {
                 "tarn-replication-shutdown");
         closer.start();
         Waits waits = Waits.parking(Clock.system());
+        boolean idle = false;
         while (!waits.awaitUninterruptibly(closed, Clock.system().deadlineAfter(CLOSE_NANOS))) {
-            closer.interrupt();
+            if (idle) {
+                closer.interrupt();
+            }
+            idle = machine.isClosed();
         }
+        IOUtils.cleanup(null, server);
     }
 }

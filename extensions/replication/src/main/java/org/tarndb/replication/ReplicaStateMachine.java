@@ -45,6 +45,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     private volatile @Nullable Victory victory;
     private volatile @Nullable Throwable logFailure;
     private volatile boolean behind;
+    private volatile boolean closed;
 
     ReplicaStateMachine(
             Replica replica, LogPosition checkpointed, PeerService service, Executor executor, Runnable onApplied) {
@@ -87,6 +88,16 @@ final class ReplicaStateMachine extends BaseStateMachine {
     /** Returns whether the leader no longer has the entries that this node needs. */
     boolean isBehind() {
         return behind;
+    }
+
+    /** Returns whether Ratis has stopped applying entries. */
+    boolean isClosed() {
+        return closed;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
     }
 
     /** Ends the leadership that the last victory granted. */
