@@ -185,3 +185,28 @@ UPDATE t SET s = 't' WHERE id = 1 RETURNING s;
 
 UPDATE t SET s = '7' WHERE id = 1 RETURNING s;
 --> 7
+
+SELECT id + 1 AS x, id + 2 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
+--> 2|3
+--> NULL|3
+--> NULL|NULL
+
+SELECT id + 1 AS x, id + 3 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
+--> 2|4
+--> NULL|4
+--> NULL|NULL
+
+SELECT id + 1 AS x, id + 4 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
+--> 2|5
+--> NULL|5
+--> NULL|NULL
+
+SELECT id + 1 AS x, id + 5 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
+--> 2|6
+--> NULL|6
+--> NULL|NULL
+
+SELECT id + 1 AS x, id + 1 FROM t WHERE id = 1 GROUP BY ROLLUP (id, x);
+--> 2|2
+--> NULL|NULL
+--> NULL|NULL

@@ -36,6 +36,19 @@ class StatementResultsTest {
     }
 
     @Test
+    void failedCommitReleasesResultsOfScript() throws SQLException {
+        run(connection, "CREATE TABLE child (id INT REFERENCES t INITIALLY DEFERRED)");
+        assertState(
+                "23503", () -> statement.execute("SELECT generate_series(1, 100000); INSERT INTO child VALUES (9)"));
+        assertEquals(
+                List.of(0L),
+                column(
+                        statement.executeQuery(
+                                "SELECT value FROM information_schema.tarn_metrics WHERE name = 'memory.queries'"),
+                        1));
+    }
+
+    @Test
     void selectsKeysByFlagNameOrIndex() throws SQLException {
         assertEquals(
                 2,

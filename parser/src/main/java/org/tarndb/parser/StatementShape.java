@@ -53,13 +53,16 @@ public record StatementShape(String text, List<Object> values) {
             return values.isEmpty() ? null : new StatementShape(text.toString(), values);
         }
 
-        /** Grouping and sorting expressions match select list items by equality, which depends on their literals. */
+        /**
+         * Grouping, sorting and conflict targets match other expressions by equality, which depends on their literals.
+         */
         private boolean preventsSharing(int type) {
             if (previous == Token.INVALID_TYPE) {
                 return !STATEMENTS.contains(type);
             }
             return switch (type) {
                 case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> true;
+                case TarnLexer.ROLLUP, TarnLexer.CUBE, TarnLexer.GROUPING, TarnLexer.CONFLICT -> true;
                 case TarnLexer.ON -> previous == TarnLexer.DISTINCT;
                 case TarnLexer.EXACT_NUMBER, TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING ->
                     byDepth >= 0;

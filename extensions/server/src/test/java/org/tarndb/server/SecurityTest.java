@@ -60,6 +60,33 @@ class SecurityTest {
     }
 
     @Test
+    void usersInheritAndCannotDisableSlowStatementLog() throws Exception {
+        try (TestServer server = new TestServer("mem:;listen=0;log_min_duration_statement=5min")) {
+            server.run("CREATE USER app PASSWORD 'x'; RESET ALL");
+            assertEquals("5min", server.run("SHOW log_min_duration_statement"));
+            try (Connection app = DriverManager.getConnection(server.url(""), "app", "x")) {
+                assertState("42501", () -> run(app, "SET log_min_duration_statement = -1"));
+                run(app, "DISCARD ALL");
+                assertEquals("5min", run(app, "SHOW log_min_duration_statement"));
+            }
+        }
+    }
+
+    @Test
+    void commitSucceedsAfterRoleToRestoreIsDropped() throws Exception {
+        try (TestServer server = new TestServer();
+                Connection client = server.connect("")) {
+            server.run("CREATE USER app; CREATE TABLE t (id int)");
+            run(client, "SET ROLE app");
+            run(client, "BEGIN; SET LOCAL ROLE NONE; SET LOCAL app.tenant = 'a'; INSERT INTO t VALUES (1)");
+            server.run("DROP USER app");
+            run(client, "COMMIT");
+            assertEquals("1", server.run("SELECT id FROM t"));
+            assertEquals("", run(client, "SHOW app.tenant"));
+        }
+    }
+
+    @Test
     void rejectsBadLogins() throws Exception {
         try (TestServer server = new TestServer();
                 WireClient impatient = new WireClient(server.port)) {

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -46,8 +45,7 @@ public final class DatabaseRegistry implements SessionFactory {
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
-            ConnectionProperty logging = ConnectionProperty.LOG_MIN_DURATION_STATEMENT;
-            session.set(logging.key(), settings.value(logging).toLowerCase(Locale.ROOT));
+            session.settings().setDefault(SlowStatementLog.SETTING, parsed.slowStatementThreshold());
             String schema = parsed.schema();
             if (schema != null) {
                 session.setSchema(schema);
@@ -215,12 +213,12 @@ public final class DatabaseRegistry implements SessionFactory {
                     ServerSettings server =
                             settings.value(ConnectionProperty.LISTEN).isEmpty()
                                     ? null
-                                    : ServerHost.parse(settings, settings.isInMemory() ? null : Path.of(key));
+                                    : ParsedSettings.parseServer(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
                     warnings = new ArrayList<>(engine.database().recoveryWarnings());
                     if (server != null) {
-                        warnings.addAll(engine.listen(server, access));
+                        warnings.addAll(engine.listen(server, access, parsed.slowStatementThreshold()));
                     }
                     openedWith = settings;
                     keepOpen = parsed.keepOpen()

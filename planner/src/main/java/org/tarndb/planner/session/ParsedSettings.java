@@ -1,15 +1,17 @@
 package org.tarndb.planner.session;
 
+import java.net.InetSocketAddress;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
@@ -37,11 +39,13 @@ record ParsedSettings(
         boolean readOnly,
         boolean keepOpen,
         boolean create,
+        String slowStatementThreshold,
         ExternalAccess access) {
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(B|KB|MB|GB)");
 
+    private static final Pattern ADDRESS = Pattern.compile("(?:(.+)?:)?(\\d{1,5})");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})\\s*%");
 
     static ParsedSettings of(ConnectionSettings settings) {
@@ -49,9 +53,7 @@ record ParsedSettings(
             throw new TarnException(ErrorCode.INVALID_PROPERTY, "only an in-memory database can have a template")
                     .withHint("Use BACKUP to copy a database to a directory.");
         }
-        if (!List.of("-1", "0").contains(settings.value(ConnectionProperty.LOG_MIN_DURATION_STATEMENT))) {
-            parseDuration(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT);
-        }
+
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withSync(parseSync(
                         settings, ConnectionProperty.SYNC, parseDuration(settings, ConnectionProperty.SYNC_INTERVAL)))
@@ -71,8 +73,17 @@ record ParsedSettings(
                 parseBoolean(settings, ConnectionProperty.READ_ONLY),
                 parseBoolean(settings, ConnectionProperty.KEEP_OPEN),
                 parseBoolean(settings, ConnectionProperty.CREATE),
+                parseThreshold(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT),
                 ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
                         .withStores(settings.storeProperties()));
+    }
+
+    /** Parses a duration, 0 or -1, and returns it in the syntax of SET. */
+    private static String parseThreshold(ConnectionSettings settings, ConnectionProperty property) {
+        String value = settings.value(property);
+        return value.equals("-1") || value.equals("0")
+                ? value
+                : Long.toString(parseDuration(settings, property).toMillis());
     }
 
     private static StorageOptions parseStorage(ConnectionSettings settings) {
@@ -158,7 +169,7 @@ record ParsedSettings(
         };
     }
 
-    static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {
+    private static boolean parseBoolean(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
         return switch (normalize(value)) {
             case "true" -> true;
@@ -168,7 +179,7 @@ record ParsedSettings(
     }
 
     /** Parses a positive duration such as {@code 500ms}. */
-    static Duration parseDuration(ConnectionSettings settings, ConnectionProperty property) {
+    private static Duration parseDuration(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
         Matcher matcher = DURATION.matcher(normalize(value));
         if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
@@ -217,10 +228,62 @@ record ParsedSettings(
         return value.strip().toLowerCase(Locale.ROOT);
     }
 
-    static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
+    private static TarnException invalidValue(ConnectionProperty property, String value, String accepted) {
         return new TarnException(
                         ErrorCode.INVALID_PROPERTY,
                         "invalid value for connection property \"" + property.key() + "\": \"" + value + "\"")
                 .withHint("Valid values: " + accepted + ".");
+    }
+
+    /** Validates the server's properties. The directory is null for an in-memory database. */
+    static ServerSettings parseServer(ConnectionSettings settings, @Nullable Path directory) {
+        InetSocketAddress address = parseAddress(settings.value(ConnectionProperty.LISTEN));
+        Path certificate = parsePath(settings, ConnectionProperty.TLS_CERTIFICATE);
+        Path key = parsePath(settings, ConnectionProperty.TLS_KEY);
+        boolean requireTls = !parseBoolean(settings, ConnectionProperty.ALLOW_PLAINTEXT)
+                && !address.getAddress().isLoopbackAddress();
+        if (certificate == null && key != null) {
+            throw invalidValue(ConnectionProperty.TLS_CERTIFICATE, "", "the PEM file that belongs to tls_key");
+        }
+        if (certificate == null && requireTls) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PROPERTY, "listening on " + address.getHostString() + " requires TLS")
+                    .withHint("Set tls_certificate and tls_key, or allow_plaintext=true on a trusted network.");
+        }
+        String maxConnections = settings.value(ConnectionProperty.MAX_CONNECTIONS);
+        if (!maxConnections.matches("[1-9]\\d{0,4}")) {
+            throw invalidValue(ConnectionProperty.MAX_CONNECTIONS, maxConnections, "1 to 99999");
+        }
+        Path passwordFile = parsePath(settings, ConnectionProperty.PASSWORD_FILE);
+        return new ServerSettings(
+                address,
+                certificate,
+                key,
+                requireTls,
+                Integer.parseInt(maxConnections),
+                parseDuration(settings, ConnectionProperty.CLIENT_TIMEOUT).toNanos(),
+                passwordFile != null || directory == null ? passwordFile : directory.resolve("admin.password"));
+    }
+
+    private static InetSocketAddress parseAddress(String text) {
+        Matcher matcher = ADDRESS.matcher(text);
+        if (matcher.matches() && Integer.parseInt(matcher.group(2)) <= 0xFFFF) {
+            InetSocketAddress address = new InetSocketAddress(
+                    Objects.requireNonNullElse(matcher.group(1), "127.0.0.1"), Integer.parseInt(matcher.group(2)));
+            if (!address.isUnresolved()) {
+                return address;
+            }
+        }
+        throw invalidValue(
+                ConnectionProperty.LISTEN, text, "a port, or a local address and a port as in 127.0.0.1:5433");
+    }
+
+    private static @Nullable Path parsePath(ConnectionSettings settings, ConnectionProperty property) {
+        String text = settings.value(property);
+        try {
+            return text.isEmpty() ? null : UserPath.of(text);
+        } catch (InvalidPathException e) {
+            throw invalidValue(property, text, "a file name");
+        }
     }
 }

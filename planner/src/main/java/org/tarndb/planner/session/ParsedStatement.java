@@ -1,8 +1,12 @@
 package org.tarndb.planner.session;
 
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.ModifyingQuery;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -55,7 +59,7 @@ final class ParsedStatement {
     boolean readsReplicatedData() {
         Boolean result = readsReplicatedData;
         if (result == null) {
-            result = !(statement instanceof Query) || ReadConsistency.readsReplicatedData(statement);
+            result = !(statement instanceof Query) || mentionsReplicatedData(statement);
             readsReplicatedData = result;
         }
         return result;
@@ -82,5 +86,27 @@ final class ParsedStatement {
 
     void setPlan(PlannedStatement planned) {
         cachedPlan = planned;
+    }
+
+    /** Returns whether a query's syntax tree reads more than this node's monitoring views, which need no quorum. */
+    private static boolean mentionsReplicatedData(@Nullable Object tree) {
+        if (tree instanceof NamedTable table) {
+            return !table.name().toString().startsWith("information_schema.tarn_");
+        }
+        if (tree instanceof List<?> list) {
+            return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);
+        }
+        return tree instanceof ModifyingQuery
+                || (tree instanceof Record
+                        && Arrays.stream(tree.getClass().getRecordComponents())
+                                .anyMatch(component -> mentionsReplicatedData(valueOf(component, tree))));
+    }
+
+    private static @Nullable Object valueOf(RecordComponent component, Object node) {
+        try {
+            return component.getAccessor().invoke(node);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("syntax trees must be public records", e);
+        }
     }
 }

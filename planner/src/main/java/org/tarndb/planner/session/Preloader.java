@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -13,6 +14,8 @@ import org.tarndb.storage.env.Threads;
  */
 final class Preloader implements AutoCloseable {
     private static final AtomicBoolean STARTED = new AtomicBoolean();
+    /** The wait is limited because the closing thread may hold a lock that the class loader or the logging library needs. */
+    private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private Threads.@Nullable Handle thread;
     private volatile boolean closed;
@@ -40,7 +43,8 @@ final class Preloader implements AutoCloseable {
     public void close() {
         closed = true;
         if (thread != null) {
-            Env.system().waits().awaitUninterruptibly(thread.ended());
+            Env env = Env.system();
+            env.waits().awaitUninterruptibly(thread.ended(), env.clock().deadlineAfter(MAX_WAIT_NANOS));
         }
     }
 }

@@ -75,20 +75,28 @@ record PreparedScript(
 
         session.transaction().beginScript();
         try {
-            for (ScriptStatement statement : statements) {
-                ParameterRange range = ranges.get(results.size());
-                Parameters own = parameters.slice(Math.min(range.offset, parameters.count()), range.count);
-                results.add(buffer(
-                        session.execute(session.prepare(statement.text(), 0, cancellation), own, 0, cancellation),
-                        session));
-            }
-        } catch (TarnException e) {
+            executeAll(session, parameters, cancellation, results);
+            session.endScript(true);
+        } catch (RuntimeException | Error e) {
+            session.endScript(false);
             results.forEach(Result::discard);
-            throw locate(e, statements.get(results.size()));
-        } finally {
-            session.endScript(results.size() == statements.size());
+            throw e;
         }
         return new Result(results.get(0).rows(), results.get(0).updateCount(), results.subList(1, results.size()));
+    }
+
+    private void executeAll(
+            DefaultSession session, Parameters parameters, Cancellation cancellation, List<Result> results) {
+        for (ScriptStatement statement : statements) {
+            ParameterRange range = ranges.get(results.size());
+            try {
+                Parameters own = parameters.slice(Math.min(range.offset, parameters.count()), range.count);
+                PreparedSql prepared = session.prepare(statement.text(), 0, cancellation);
+                results.add(buffer(session.execute(prepared, own, 0, cancellation), session));
+            } catch (TarnException e) {
+                throw locate(e, statement);
+            }
+        }
     }
 
     /** Completes a query, so that its errors and side effects precede the next statement. */

@@ -78,7 +78,7 @@ final class SessionSettings {
                 () -> printDuration(timeoutNanos),
                 text -> timeoutNanos = parseDuration("statement_timeout", text));
         define(
-                "log_min_duration_statement",
+                SlowStatementLog.SETTING,
                 "-1",
                 () -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos),
                 this::setSlowStatementThreshold);
@@ -378,7 +378,16 @@ final class SessionSettings {
             }
             afterCommit.clear();
             afterRollback.clear();
-            restored.forEach(this::set);
+            restored.forEach(this::restore);
+        }
+    }
+
+    /** Keeps the current value if the earlier one has become invalid. An error would misreport a successful commit. */
+    private void restore(String name, String value) {
+        try {
+            set(name, value);
+        } catch (TarnException e) {
+            session.warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
         }
     }
 
@@ -399,9 +408,9 @@ final class SessionSettings {
     }
 
     private void setSlowStatementThreshold(String text) {
-        long nanos = text.equals("-1") ? -1 : parseDuration("log_min_duration_statement", text);
-        if (nanos >= 0) {
-            session.identity().authorizer().requireAdministrator("write statements to the log");
+        long nanos = text.equals("-1") ? -1 : parseDuration(SlowStatementLog.SETTING, text);
+        if (nanos != slowStatementNanos && !text.equals(require(SlowStatementLog.SETTING).defaultValue)) {
+            session.identity().authorizer().requireAdministrator("change the logging of statements");
         }
         slowStatementNanos = nanos;
     }

@@ -9,6 +9,8 @@ import org.tarndb.txn.Database;
 
 /** The measurement of one execution for {@code log_min_duration_statement}. Not thread-safe. */
 final class SlowStatementLog {
+    static final String SETTING = "log_min_duration_statement";
+
     private static final System.Logger LOGGER = System.getLogger("org.tarndb.statement");
     private static final int MAX_SQL_LENGTH = 4096;
 

@@ -66,7 +66,7 @@ public final class SqlEngine implements AutoCloseable {
     SqlEngine(Database database, Runnable shutdown, PlanningPath path) {
         this.database = database;
         this.shutdown = shutdown;
-        this.planner = new StatementPlanner(database, path);
+        this.planner = new StatementPlanner(database, path == PlanningPath.SIMPLE_FIRST);
         this.timer = new StatementTimer(database.env(), database.name());
         database.metrics().defer(this::registerMetrics);
         if (database.isReplicated()) {
@@ -103,8 +103,8 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Starts a server that runs until the engine closes, and returns its startup warnings. */
-    List<String> listen(ServerSettings settings, ExternalAccess access) {
-        Server started = new ServerHost(this, access).start(settings);
+    List<String> listen(ServerSettings settings, ExternalAccess access, String slowStatementThreshold) {
+        Server started = new ServerHost(this, access, slowStatementThreshold).start(settings);
         server = started;
         serverParameters = Map.of(
                 "listen_addresses",

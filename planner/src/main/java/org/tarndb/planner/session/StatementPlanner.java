@@ -50,11 +50,11 @@ final class StatementPlanner {
     /** Created on first use. A race creates two instances, which is harmless. */
     private volatile @Nullable InformationSchema systemViews;
 
-    private final SqlEngine.PlanningPath path;
+    private final boolean useFastPath;
 
-    StatementPlanner(Database database, SqlEngine.PlanningPath path) {
+    StatementPlanner(Database database, boolean useFastPath) {
         this.database = database;
-        this.path = path;
+        this.useFastPath = useFastPath;
     }
 
     /**
@@ -134,7 +134,7 @@ final class StatementPlanner {
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(context, new PlanContext(view, execution, systemViews(), AccessPaths.ALL)),
-                path == SqlEngine.PlanningPath.SIMPLE_FIRST);
+                useFastPath);
     }
 
     InformationSchema systemViews() {

@@ -237,10 +237,7 @@ final class MonitoringViews {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (database != null) {
                 for (NamedStore named : NamedStore.allOf(database.confirmedVersion())) {
-                    if (InformationSchema.authorizer(context)
-                            .owns(ObjectAddress.table(named.table().id()))) {
-                        rows.add(storageRow(named, database.stores().engineOf(named.table())));
-                    }
+                    rows.add(storageRow(named, database.stores().engineOf(named.table())));
                 }
             }
             return rows;
