@@ -14,6 +14,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;

@@ -21,6 +21,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;

@@ -22,6 +22,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;

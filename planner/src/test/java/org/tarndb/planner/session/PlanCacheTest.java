@@ -13,6 +13,8 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Session;
+import org.tarndb.planner.prepare.PlannedStatement;
 
 /** Tests replanning after large changes in table size. */
 class ReplanningTest {

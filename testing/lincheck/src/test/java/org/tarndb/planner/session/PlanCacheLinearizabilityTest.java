@@ -10,6 +10,8 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.catalog.SearchPath;
 
 /** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */

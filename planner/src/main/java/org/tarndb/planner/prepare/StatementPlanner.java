@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,14 +45,14 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
 
 /** The dispatcher that routes each statement to the planner for its kind. Thread-safe. */
-final class StatementPlanner {
+public final class StatementPlanner {
     private final Database database;
     /** Created on first use. A race creates two instances, which is harmless. */
     private volatile @Nullable InformationSchema systemViews;
 
     private final boolean useFastPath;
 
-    StatementPlanner(Database database, boolean useFastPath) {
+    public StatementPlanner(Database database, boolean useFastPath) {
         this.database = database;
         this.useFastPath = useFastPath;
     }
@@ -65,7 +65,7 @@ final class StatementPlanner {
      * @param parameterTypes explicit parameter types; elements that are null or missing are inferred
      * @param execution the source of cancellation, and the resolver for AS OF clauses and table snapshots
      */
-    StatementPlan plan(
+    public StatementPlan plan(
             Statement statement,
             SearchPath searchPath,
             ReadView view,
@@ -137,7 +137,7 @@ final class StatementPlanner {
                 useFastPath);
     }
 
-    InformationSchema systemViews() {
+    public InformationSchema systemViews() {
         InformationSchema views = systemViews;
         if (views == null) {
             views = new InformationSchema(database);

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.List;
 import java.util.function.Supplier;

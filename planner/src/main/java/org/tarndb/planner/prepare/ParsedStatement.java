@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
@@ -20,7 +20,7 @@ import org.tarndb.txn.view.ReadView;
  * <p>Thread-safe and shared by all sessions. Two threads that find a stale plan may both replan; either result is
  * valid.
  */
-final class ParsedStatement {
+public final class ParsedStatement {
     private final String sql;
     private final SearchPath path;
     private final Statement statement;
@@ -29,7 +29,7 @@ final class ParsedStatement {
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
-    ParsedStatement(String sql, SearchPath path, Statement statement) {
+    public ParsedStatement(String sql, SearchPath path, Statement statement) {
         this(sql, path, statement, List.of());
     }
 
@@ -41,22 +41,22 @@ final class ParsedStatement {
     }
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
-    ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
+    public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
         return new ParsedStatement(sql, path, statement, types);
     }
 
     /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
-    List<@Nullable SqlType> parameterTypes() {
+    public List<@Nullable SqlType> parameterTypes() {
         return parameterTypes;
     }
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
-    ParsedStatement withSql(String text) {
+    public ParsedStatement withSql(String text) {
         return new ParsedStatement(text, path, statement, parameterTypes);
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */
-    boolean readsReplicatedData() {
+    public boolean readsReplicatedData() {
         Boolean result = readsReplicatedData;
         if (result == null) {
             result = !(statement instanceof Query) || mentionsReplicatedData(statement);
@@ -65,26 +65,25 @@ final class ParsedStatement {
         return result;
     }
 
-    String sql() {
+    public String sql() {
         return sql;
     }
 
-    SearchPath path() {
+    public SearchPath path() {
         return path;
     }
 
-    Statement statement() {
+    public Statement statement() {
         return statement;
     }
 
     /** Returns the cached plan if it is valid for this execution, or else null. */
-    @Nullable
-    PlannedStatement planFor(ReadView view, StatementContext context) {
+    public @Nullable PlannedStatement planFor(ReadView view, StatementContext context) {
         PlannedStatement planned = cachedPlan;
         return planned != null && planned.isValidFor(view, context) ? planned : null;
     }
 
-    void setPlan(PlannedStatement planned) {
+    public void setPlan(PlannedStatement planned) {
         cachedPlan = planned;
     }
 

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -8,7 +8,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 
 /** A bounded cache of statements and their plans, keyed by search path, SQL text and parameter types. Thread-safe. */
-final class PlanCache {
+public final class PlanCache {
     /** Longer statements are not cached: they use much memory and are rarely repeated. */
     private static final int MAX_SQL_LENGTH = 1 << 16;
 
@@ -19,7 +19,7 @@ final class PlanCache {
 
     private final Cache<Key, ParsedStatement> statements;
 
-    PlanCache(int capacity) {
+    public PlanCache(int capacity) {
         // Evict on the calling thread, so that the cache needs no background thread.
         statements = Caffeine.newBuilder()
                 .maximumWeight(capacity)
@@ -29,17 +29,16 @@ final class PlanCache {
     }
 
     /** Returns how much of a cache's capacity a statement takes. */
-    static int slots(SearchPath path, String sql, int parameterCount) {
+    public static int slots(SearchPath path, String sql, int parameterCount) {
         return (int) (1 + (sql.length() + path.schemas().size() + parameterCount) / SLOT_CHARS);
     }
 
-    @Nullable
-    ParsedStatement get(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {
+    public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {
         return statements.getIfPresent(new Key(path, sql, parameterTypes));
     }
 
     /** Adds a statement and returns it, or returns the existing entry if another thread added one first. */
-    ParsedStatement add(ParsedStatement statement) {
+    public ParsedStatement add(ParsedStatement statement) {
         if (statement.sql().length() > MAX_SQL_LENGTH) {
             return statement;
         }
@@ -49,7 +48,7 @@ final class PlanCache {
     }
 
     /** Completes pending evictions and returns the number of entries. */
-    long size() {
+    public long size() {
         statements.cleanUp();
         return statements.estimatedSize();
     }

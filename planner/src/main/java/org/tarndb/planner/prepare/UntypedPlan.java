@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.Collections;
 import java.util.List;
@@ -16,9 +16,9 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A placeholder for a statement, such as {@code SELECT ? + ?}, that can be planned only when its parameters have values. */
-record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements CommandPlan {
+public record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) implements CommandPlan {
     /** Returns a placeholder if explicit parameter types might resolve a planning error, and otherwise throws the error. */
-    static UntypedPlan orThrow(ParsedStatement parsed, TarnException error) {
+    public static UntypedPlan orThrow(ParsedStatement parsed, TarnException error) {
         boolean inferred = parsed.parameterTypes().isEmpty() && ParameterTyping.isTypeError(error);
         int parameters = inferred ? SqlPrinter.parameterCount(parsed.statement()) : 0;
         if (parameters == 0) {

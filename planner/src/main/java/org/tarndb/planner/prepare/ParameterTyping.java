@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -17,7 +17,7 @@ import org.tarndb.storage.type.TypeKind;
  * <p>A plan converts each parameter to an inferred type, which must not change the result. For example, 5.5 must not be
  * rounded before it is compared with an INTEGER column. Strings and untyped NULLs fit any type, like untyped literals.
  */
-final class ParameterTyping {
+public final class ParameterTyping {
     private static final Set<ErrorCode> TYPE_ERRORS = EnumSet.of(
             ErrorCode.UNDEFINED_FUNCTION,
             ErrorCode.AMBIGUOUS_FUNCTION,
@@ -27,12 +27,12 @@ final class ParameterTyping {
     private ParameterTyping() {}
 
     /** Returns whether planning might succeed with other parameter types. */
-    static boolean isTypeError(TarnException error) {
+    public static boolean isTypeError(TarnException error) {
         return TYPE_ERRORS.contains(error.code());
     }
 
     /** Returns whether a plan for the expected types can be used with these parameter values. */
-    static boolean fits(List<SqlType> expected, Parameters parameters) {
+    public static boolean fits(List<SqlType> expected, Parameters parameters) {
         for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
             if (mismatchedType(expected.get(i), parameters, i) != null) {
                 return false;
@@ -42,7 +42,7 @@ final class ParameterTyping {
     }
 
     /** Returns the types to plan for: the type of each value that does not fit, and null for the others. */
-    static List<@Nullable SqlType> typesOf(List<SqlType> expected, Parameters parameters) {
+    public static List<@Nullable SqlType> typesOf(List<SqlType> expected, Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();
         for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
             types.add(mismatchedType(expected.get(i), parameters, i));
@@ -51,7 +51,7 @@ final class ParameterTyping {
     }
 
     /** Returns the types of all values, including strings, for calls such as {@code to_jsonb(?)} that imply no type. */
-    static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
+    public static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();
         for (int i = 0; i < parameters.count(); i++) {
             SqlType type = parameters.type(i);

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.tarndb.txn.view.ReadView;
  * @param snapshotScans the table snapshot scans, each bound to one snapshot version
  * @param snapshotSources all table snapshots that planning opened, including those whose scans were optimized away
  */
-record PlannedStatement(
+public record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
         Map<Integer, SqlType> parameterTargets,
@@ -47,7 +47,7 @@ record PlannedStatement(
     /** Up to this row count, the choice of plan does not matter. */
     private static final long SMALL_TABLE_ROWS = 256;
 
-    static PlannedStatement of(
+    public static PlannedStatement of(
             StatementPlan plan,
             Map<Integer, SqlType> parameterTargets,
             ReadView view,
@@ -67,7 +67,7 @@ record PlannedStatement(
     }
 
     /** Returns the plan that accesses the database, which for COPY TO is its query. */
-    StatementPlan executable() {
+    public StatementPlan executable() {
         return plan instanceof ExportPlan export ? export.source() : plan;
     }
 
@@ -86,7 +86,7 @@ record PlannedStatement(
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
-    boolean isValidFor(ReadView view) {
+    public boolean isValidFor(ReadView view) {
         if (catalog != view.catalog()) {
             return false;
         }
@@ -105,7 +105,7 @@ record PlannedStatement(
      *
      * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */
-    boolean isValidFor(ReadView view, StatementContext context) {
+    public boolean isValidFor(ReadView view, StatementContext context) {
         if (!isValidFor(view)) {
             return false;
         }
@@ -125,7 +125,7 @@ record PlannedStatement(
         return true;
     }
 
-    record TableSize(TableDef table, long rows) {}
+    public record TableSize(TableDef table, long rows) {}
 
     private static @Nullable TableDef tableOf(Plan plan) {
         if (plan instanceof TableScan scan) {
