@@ -26,9 +26,9 @@ record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
     }
 
     Memtable put(byte[] key, byte[] value) {
-        return new Memtable(
-                tree.put(key, value),
-                heapBytes + entryBytes(key.length, value) - entryBytes(key.length, tree.get(key)));
+        Tree<byte[]> changed = tree.put(key, value);
+        long replacedBytes = changed.size() > tree.size() ? 0 : entryBytes(key.length, tree.get(key));
+        return new Memtable(changed, heapBytes + entryBytes(key.length, value) - replacedBytes);
     }
 
     boolean isEmpty() {

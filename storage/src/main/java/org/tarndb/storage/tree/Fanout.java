@@ -11,8 +11,8 @@ package org.tarndb.storage.tree;
  * @param inner the maximum number of children of an inner node
  */
 record Fanout(int leaf, int inner) {
-    /** Tuned with {@code TreeBenchmark}. */
-    static final Fanout DEFAULT = new Fanout(64, 64);
+    /** Inner nodes are smaller, because each commit copies one at every level. */
+    static final Fanout DEFAULT = new Fanout(64, 32);
 
     Fanout {
         if (leaf < 4 || inner < 4) {

@@ -32,10 +32,10 @@ final class LeafNode extends Node {
         shareCommonValue();
     }
 
-    private LeafNode(Owner owner, LeafNode original) {
+    private LeafNode(Owner owner, LeafNode original, int capacity) {
         super(owner, original);
         commonValue = original.commonValue;
-        values = commonValue == null ? Arrays.copyOf(original.values, original.keyCount) : NONE;
+        values = commonValue == null ? Arrays.copyOf(original.values, capacity) : NONE;
     }
 
     private LeafNode(LeafNode original, int from) {
@@ -121,7 +121,12 @@ final class LeafNode extends Node {
 
     @Override
     LeafNode copy(Owner owner) {
-        return new LeafNode(owner, this);
+        return copy(owner, keyCount);
+    }
+
+    /** Returns a copy with room for {@code capacity} values. */
+    LeafNode copy(Owner owner, int capacity) {
+        return new LeafNode(owner, this, capacity);
     }
 
     void setValue(int index, Object value) {

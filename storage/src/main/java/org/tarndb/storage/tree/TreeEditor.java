@@ -44,14 +44,14 @@ public final class TreeEditor<V> {
         LeafNode target = path.descend(root, key);
         int found = target.find(key);
         if (found < 0) {
-            makePathEditable();
+            makePathEditable(grownCapacity(target));
             insert(~found, key, value);
             size++;
             return null;
         }
         Object previous = target.value(found);
         if (previous != value) {
-            makePathEditable();
+            makePathEditable(target.size());
             path.leaf().setValue(found, value);
         }
         return (V) previous;
@@ -70,7 +70,7 @@ public final class TreeEditor<V> {
             return null;
         }
         Object previous = target.value(found);
-        makePathEditable();
+        makePathEditable(target.size());
         path.leaf().removeAt(found);
         size--;
         for (int depth = path.depth() - 1; depth >= 0; depth--) {
@@ -90,11 +90,11 @@ public final class TreeEditor<V> {
         return root;
     }
 
-    private void makePathEditable() {
+    private void makePathEditable(int leafCapacity) {
         for (int depth = 0; depth <= path.depth(); depth++) {
             Node node = path.node(depth);
             if (node.owner != owner) {
-                Node copy = node.copy(owner);
+                Node copy = node instanceof LeafNode leaf ? leaf.copy(owner, leafCapacity) : node.copy(owner);
                 path.setNode(depth, copy);
                 if (depth == 0) {
                     root = copy;
@@ -223,8 +223,11 @@ public final class TreeEditor<V> {
 
     /** The path from the root (depth 0) to a leaf, with the child index taken at each inner node. */
     private static final class TreePath {
-        private Node[] nodes = new Node[0];
-        private int[] slots = new int[0];
+        private static final Node[] NO_NODES = {};
+        private static final int[] NO_SLOTS = {};
+
+        private Node[] nodes = NO_NODES;
+        private int[] slots = NO_SLOTS;
         private int depth;
 
         LeafNode descend(Node root, byte[] key) {

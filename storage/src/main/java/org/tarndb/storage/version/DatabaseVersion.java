@@ -1,7 +1,8 @@
 package org.tarndb.storage.version;
 
-import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -10,15 +11,19 @@ import org.tarndb.storage.catalog.TableDef;
 
 /** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {
-    /** A placeholder in {@code rowsCsns} that {@link #withCsn} replaces with the new version's CSN. */
+    /** A placeholder that {@link #withCsn} replaces with the new version's CSN. */
     private static final long UNASSIGNED = -1;
+
+    /** @param rowsCsn the CSN of the table's last row change */
+    private record Entry(TableVersion table, long rowsCsn) {}
+
+    /** A linked list of the tables whose rows have changed since the last CSN was assigned. */
+    private record ChangedTable(long id, @Nullable ChangedTable next) {}
 
     private final long csn;
     private final Catalogs catalog;
-    private final long[] tableIds;
-    private final TableVersion[] tables;
-    /** The CSN of the last row change in each table. */
-    private final long[] rowsCsns;
+    private final IdMap<Entry> tables;
+    private final @Nullable ChangedTable changedTables;
 
     private final Map<Long, SequencePosition> positions;
 
@@ -26,21 +31,19 @@ public final class DatabaseVersion {
             long csn,
             Catalogs catalog,
             Map<Long, SequencePosition> positions,
-            long[] tableIds,
-            TableVersion[] tables,
-            long[] rowsCsns) {
+            IdMap<Entry> tables,
+            @Nullable ChangedTable changedTables) {
         this.positions = positions;
         this.csn = csn;
         this.catalog = catalog;
-        this.tableIds = tableIds;
+
         this.tables = tables;
-        this.rowsCsns = rowsCsns;
+        this.changedTables = changedTables;
     }
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(
-                0, new Catalogs(Catalog.empty()), Map.of(), new long[0], new TableVersion[0], new long[0]);
+        return new DatabaseVersion(0, new Catalogs(Catalog.empty()), Map.of(), IdMap.empty(), null);
     }
 
     /** Returns this version's position in the commit order. */
@@ -81,10 +84,10 @@ public final class DatabaseVersion {
                 return result;
             }
             result = declared;
-            for (int i = 0; i < version.tables.length; i++) {
-                for (IndexVersion entries : version.tables[i].indexes()) {
-                    TableDef table = entries.isComplete() ? null : declared.table(version.tableIds[i]);
-                    IndexDef index = table == null ? null : table.index(entries.indexId());
+            for (TableDef table : declared.tables()) {
+                for (IndexVersion entries : Objects.requireNonNullElse(version.table(table.id()), TableVersion.empty())
+                        .indexes()) {
+                    IndexDef index = entries.isComplete() ? null : table.index(entries.indexId());
                     if (index != null && index.isActive()) {
                         result = result.withIndex(index.withState(IndexState.BUILDING));
                     }
@@ -97,8 +100,8 @@ public final class DatabaseVersion {
 
     /** Returns the table's data, or null if the table does not exist. */
     public @Nullable TableVersion table(long tableId) {
-        int index = Arrays.binarySearch(tableIds, tableId);
-        return index < 0 ? null : tables[index];
+        Entry entry = tables.get(tableId);
+        return entry == null ? null : entry.table;
     }
 
     /**
@@ -106,44 +109,46 @@ public final class DatabaseVersion {
      * that CSN through this version.
      */
     public long rowsCsn(long tableId) {
-        int index = Arrays.binarySearch(tableIds, tableId);
-        return index < 0 || rowsCsns[index] == UNASSIGNED ? csn : rowsCsns[index];
+        Entry entry = tables.get(tableId);
+        return entry == null || entry.rowsCsn == UNASSIGNED ? csn : entry.rowsCsn;
     }
 
     /**
      * Returns a copy with the new CSN, which also becomes the {@link #rowsCsn} of tables changed since the last call.
      */
     public DatabaseVersion withCsn(long newCsn) {
-        long[] stamped = rowsCsns;
-        for (int index = 0; index < rowsCsns.length; index++) {
-            if (rowsCsns[index] == UNASSIGNED) {
-                stamped = stamped == rowsCsns ? rowsCsns.clone() : stamped;
-                stamped[index] = newCsn;
+        return assignCsns(newCsn, tableId -> newCsn);
+    }
+
+    private DatabaseVersion assignCsns(long newCsn, LongUnaryOperator rowsCsnOf) {
+        IdMap<Entry> assigned = tables;
+        for (ChangedTable changed = changedTables; changed != null; changed = changed.next) {
+            Entry entry = assigned.get(changed.id);
+            if (entry != null && entry.rowsCsn == UNASSIGNED) {
+                assigned = assigned.with(changed.id, new Entry(entry.table, rowsCsnOf.applyAsLong(changed.id)));
             }
         }
-        return new DatabaseVersion(newCsn, catalog, positions, tableIds, tables, stamped);
+        return new DatabaseVersion(newCsn, catalog, positions, assigned, null);
     }
 
     /** Returns a copy with a table's {@link #rowsCsn} set explicitly, as needed when loading a checkpoint. */
     public DatabaseVersion withRowsCsn(long tableId, long rowsCsn) {
-        int index = Arrays.binarySearch(tableIds, tableId);
-        if (index < 0) {
-            return this;
-        }
-        long[] stamped = rowsCsns.clone();
-        stamped[index] = rowsCsn;
-        return new DatabaseVersion(csn, catalog, positions, tableIds, tables, stamped);
+        TableVersion table = table(tableId);
+        return table == null
+                ? this
+                : new DatabaseVersion(
+                        csn, catalog, positions, tables.with(tableId, new Entry(table, rowsCsn)), changedTables);
     }
 
     /** Returns a copy with the CSNs of a version that has the same tables and rows, possibly stored differently. */
     public DatabaseVersion withCsnsOf(DatabaseVersion other) {
-        return new DatabaseVersion(other.csn, catalog, positions, tableIds, tables, other.rowsCsns);
+        return assignCsns(other.csn, other::rowsCsn);
     }
 
     public DatabaseVersion withCatalog(Catalog changed) {
         return changed == catalog()
                 ? this
-                : new DatabaseVersion(csn, new Catalogs(changed), positions, tableIds, tables, rowsCsns);
+                : new DatabaseVersion(csn, new Catalogs(changed), positions, tables, changedTables);
     }
 
     /** Returns the positions at which sequences resume after recovery, by counter ID. Unused counters are absent. */
@@ -152,49 +157,23 @@ public final class DatabaseVersion {
     }
 
     public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> changed) {
-        return new DatabaseVersion(csn, catalog, Map.copyOf(changed), tableIds, tables, rowsCsns);
+        return new DatabaseVersion(csn, catalog, Map.copyOf(changed), tables, changedTables);
     }
 
     /** Returns a copy with the table's data added or replaced. */
     public DatabaseVersion withTable(long tableId, TableVersion table) {
-        int index = Arrays.binarySearch(tableIds, tableId);
-        if (index >= 0) {
-            if (tables[index] == table) {
-                return this;
-            }
-            TableVersion[] changed = tables.clone();
-            changed[index] = table;
-            return new DatabaseVersion(
-                    csn,
-                    tables[index].hasSameCursors(table) ? catalog : new Catalogs(catalog()),
-                    positions,
-                    tableIds,
-                    changed,
-                    tables[index].rows() == table.rows() ? rowsCsns : markRowsChanged(index));
+        Entry old = tables.get(tableId);
+        if (old != null && old.table == table) {
+            return this;
         }
-        int insertion = -index - 1;
-        long[] ids = new long[tableIds.length + 1];
-        TableVersion[] changed = new TableVersion[tables.length + 1];
-        System.arraycopy(tableIds, 0, ids, 0, insertion);
-        System.arraycopy(tables, 0, changed, 0, insertion);
-        ids[insertion] = tableId;
-        changed[insertion] = table;
-        long[] csns = new long[ids.length];
-        System.arraycopy(rowsCsns, 0, csns, 0, insertion);
-        System.arraycopy(rowsCsns, insertion, csns, insertion + 1, rowsCsns.length - insertion);
-        csns[insertion] = UNASSIGNED;
-        System.arraycopy(tableIds, insertion, ids, insertion + 1, tableIds.length - insertion);
-        System.arraycopy(tables, insertion, changed, insertion + 1, tables.length - insertion);
-        return new DatabaseVersion(csn, new Catalogs(catalog()), positions, ids, changed, csns);
-    }
-
-    private long[] markRowsChanged(int index) {
-        if (rowsCsns[index] == UNASSIGNED) {
-            return rowsCsns;
-        }
-        long[] changed = rowsCsns.clone();
-        changed[index] = UNASSIGNED;
-        return changed;
+        long rowsCsn = old != null && old.table.rows() == table.rows() ? old.rowsCsn : UNASSIGNED;
+        boolean firstChange = old == null || old.rowsCsn != rowsCsn;
+        return new DatabaseVersion(
+                csn,
+                old != null && old.table.hasSameCursors(table) ? catalog : new Catalogs(catalog()),
+                positions,
+                tables.with(tableId, new Entry(table, rowsCsn)),
+                firstChange ? new ChangedTable(tableId, changedTables) : changedTables);
     }
 
     /** Returns a copy in which the indexes that are not active yet have no entries, so that their builds start over. */
@@ -212,19 +191,8 @@ public final class DatabaseVersion {
     }
 
     public DatabaseVersion withoutTable(long tableId) {
-        int index = Arrays.binarySearch(tableIds, tableId);
-        if (index < 0) {
-            return this;
-        }
-        long[] ids = new long[tableIds.length - 1];
-        TableVersion[] changed = new TableVersion[tables.length - 1];
-        System.arraycopy(tableIds, 0, ids, 0, index);
-        System.arraycopy(tables, 0, changed, 0, index);
-        System.arraycopy(tableIds, index + 1, ids, index, ids.length - index);
-        System.arraycopy(tables, index + 1, changed, index, changed.length - index);
-        long[] csns = new long[ids.length];
-        System.arraycopy(rowsCsns, 0, csns, 0, index);
-        System.arraycopy(rowsCsns, index + 1, csns, index, csns.length - index);
-        return new DatabaseVersion(csn, catalog, positions, ids, changed, csns);
+        return tables.get(tableId) == null
+                ? this
+                : new DatabaseVersion(csn, catalog, positions, tables.with(tableId, null), changedTables);
     }
 }

@@ -197,7 +197,7 @@ class TreeShapeTest {
     }
 
     private static void assertDetects(String expectedMessage, Consumer<Tree<Object>> corruption) {
-        Tree<Object> tree = ascending(0, N);
+        Tree<Object> tree = ascending(0, 10_000);
         assertNull(TreeCheck.firstProblem(tree));
         corruption.accept(tree);
         String problem = TreeCheck.firstProblem(tree);

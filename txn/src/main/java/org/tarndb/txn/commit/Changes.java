@@ -57,6 +57,9 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     /** Returns the estimated heap size. */
     public long bytes() {
         long bytes = writeSet.bytes();
+        if (builtIndexes.isEmpty()) {
+            return bytes;
+        }
         for (SortedStore entries : builtIndexes.values()) {
             bytes += entries.hasRuns() ? entries.heapBytes() : entries.size() * INDEX_ENTRY_BYTES;
         }

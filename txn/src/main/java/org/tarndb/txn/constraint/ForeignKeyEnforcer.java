@@ -72,6 +72,7 @@ public final class ForeignKeyEnforcer {
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
             if (table != null
+                    && appliesTo(catalog, table)
                     && (table.foreignKeys().stream().anyMatch(modes::isDeferred)
                             || catalog.referencesTo(table.id()).stream()
                                     .anyMatch(reference -> modes.isDeferred(reference.key())))) {

@@ -11,7 +11,7 @@ final class VersionBytes {
     /** The fixed overhead of a version and its history entry. */
     private static final long VERSION_BYTES = 256;
 
-    private static final long TABLE_BYTES = 64;
+    private static final long TABLE_BYTES = 224;
     /** The overhead of a table or index in the catalog's maps. The definitions themselves are mostly shared. */
     private static final long CATALOG_ENTRY_BYTES = 128;
 
@@ -22,7 +22,6 @@ final class VersionBytes {
         for (TableDef table : older.catalog().tables()) {
             TableVersion before = older.table(table.id());
             TableVersion after = newer.table(table.id());
-            bytes += Long.BYTES + Integer.BYTES;
             if (before != null && before != after) {
                 bytes += TABLE_BYTES + onlyIn(before, after == null ? TableVersion.empty() : after);
             }

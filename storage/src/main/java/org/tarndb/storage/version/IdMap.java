@@ -1,0 +1,68 @@
+package org.tarndb.storage.version;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** An immutable map from object IDs, stored as a radix tree. An update copies only the path to one entry. */
+final class IdMap<V> {
+    private static final int BITS = 4;
+    private static final int MASK = (1 << BITS) - 1;
+    private static final Object[] EMPTY_NODE = {};
+
+    /** Nodes have no trailing nulls. */
+    private final @Nullable Object[] root;
+    /** The position of the ID bits that select a child of the root. */
+    private final int shift;
+
+    private IdMap(@Nullable Object[] root, int shift) {
+        this.root = root;
+        this.shift = shift;
+    }
+
+    static <V> IdMap<V> empty() {
+        return new IdMap<>(EMPTY_NODE, 0);
+    }
+
+    @SuppressWarnings("unchecked") // All stored values have type V.
+    @Nullable
+    V get(long id) {
+        Object found = covers(id) ? root : null;
+        for (int position = shift; position >= 0 && found != null; position -= BITS) {
+            found = child((Object[]) found, (int) (id >>> position) & MASK);
+        }
+        return (V) found;
+    }
+
+    /** Returns a copy with an entry set, or removed if the value is null. */
+    IdMap<V> with(long id, @Nullable V value) {
+        return covers(id)
+                ? new IdMap<>(update(root, shift, id, value), shift)
+                : new IdMap<V>(new Object[] {root}, shift + BITS).with(id, value);
+    }
+
+    private boolean covers(long id) {
+        return (id >>> shift & ~MASK) == 0;
+    }
+
+    private static @Nullable Object child(@Nullable Object[] node, int slot) {
+        return slot < node.length ? node[slot] : null;
+    }
+
+    private static @Nullable Object[] update(@Nullable Object[] node, int position, long id, @Nullable Object value) {
+        int slot = (int) (id >>> position) & MASK;
+        int length = Math.max(node.length, slot + 1);
+        @Nullable Object[] copy = Arrays.copyOf(node, length);
+        if (position == 0) {
+            copy[slot] = value;
+        } else {
+            @Nullable
+            Object[] child =
+                    update(copy[slot] instanceof Object[] existing ? existing : EMPTY_NODE, position - BITS, id, value);
+            copy[slot] = child.length == 0 ? null : child;
+        }
+        while (length > 0 && copy[length - 1] == null) {
+            length--;
+        }
+        return length == copy.length ? copy : Arrays.copyOf(copy, length);
+    }
+}
