@@ -109,6 +109,9 @@
     <xchart.version>3.8.8</xchart.version>
     <!-- Extra JVM flags for the forked test JVM of one module. -->
     <test.jvm.args/>
+    <!-- Short test runs finish sooner if a second test JVM, rather than the optimizing compiler, uses another core. -->
+    <test.forks>2</test.forks>
+    <test.jit.level>1</test.jit.level>
     <!-- JUnit tags that the default build excludes. Each has a profile of the same name. -->
     <test.excluded.groups>nightly | interop</test.excluded.groups>
     <test.groups/>
@@ -553,7 +556,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=4 ${test.jvm.args}</argLine>
+            <argLine>-Xmx2g -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
+            <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>
             <trimStackTrace>false</trimStackTrace>
@@ -762,6 +766,7 @@
       <properties>
         <test.excluded.groups>interop</test.excluded.groups>
         <test.timeout>8h</test.timeout>
+        <test.jit.level>4</test.jit.level>
       </properties>
       <build>
         <plugins>
