@@ -95,10 +95,10 @@ class UrlTest {
         for (ConnectionProperty property : ConnectionProperty.values()) {
             assertTrue(message.contains(property.key()), message);
         }
-        String withoutHint = String.valueOf(assertRejected("jdbc:tarn:mem:;cache_size=5", ErrorCode.INVALID_PROPERTY)
+        String withoutHint = String.valueOf(assertRejected("jdbc:tarn:mem:;compression=5", ErrorCode.INVALID_PROPERTY)
                 .getMessage());
         assertFalse(withoutHint.contains("Did you mean"), withoutHint);
-        assertTrue(withoutHint.contains("\"cache_size\"\n  Detail: Available properties"), withoutHint);
+        assertTrue(withoutHint.contains("\"compression\"\n  Detail: Available properties"), withoutHint);
     }
 
     @ParameterizedTest

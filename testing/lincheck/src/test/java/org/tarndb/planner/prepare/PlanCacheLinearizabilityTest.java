@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import java.util.HashMap;
 import java.util.List;
@@ -10,8 +10,6 @@ import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.prepare.ParsedStatement;
-import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.catalog.SearchPath;
 
 /** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */
