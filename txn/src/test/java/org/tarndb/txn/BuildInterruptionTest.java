@@ -88,12 +88,8 @@ class BuildInterruptionTest {
     static Stream<Arguments> cases() {
         return Stream.of(Stage.values())
                 .flatMap(stage -> Stream.of(Event.values())
-                        .filter(
-                                event -> stage != Stage.REGISTERING
-                                        || event
-                                                != Event
-                                                        .DROP_INDEX) // During registration the index is not visible, so
-                                                                     // it cannot be dropped.
+                        // During registration the index is not visible, so it cannot be dropped.
+                        .filter(event -> stage != Stage.REGISTERING || event != Event.DROP_INDEX)
                         .filter(event -> event != Event.CANCEL_AND_CLOSE || !stage.hasUndecided())
                         .flatMap(event -> stage.hasUndecided()
                                 ? Stream.of(arguments(stage, event, true), arguments(stage, event, false))

@@ -71,13 +71,18 @@ public final class TestDatabase implements AutoCloseable {
     public TestDatabase(long seed, DatabaseOptions options, BuildOptions buildOptions, TableSpec table) {
         scheduler = new DeterministicScheduler(seed);
         database = Database.withJournal(
-                "test", env(withTemporaryDirectory(new SimulatedFileSystem())), options, buildOptions, journal);
+                "test",
+                env(withTemporaryDirectory(new SimulatedFileSystem())),
+                withFixedMemtableSize(options),
+                buildOptions,
+                journal);
         createTable(table);
     }
 
     private TestDatabase(long seed, FileSystem files, DatabaseOptions options, BuildOptions buildOptions) {
         scheduler = new DeterministicScheduler(seed);
-        database = Database.withJournal("test", env(withTemporaryDirectory(files)), options, buildOptions, journal);
+        database = Database.withJournal(
+                "test", env(withTemporaryDirectory(files)), withFixedMemtableSize(options), buildOptions, journal);
         createTable(table(INTEGER_B));
     }
 
@@ -105,7 +110,7 @@ public final class TestDatabase implements AutoCloseable {
         scheduler = new DeterministicScheduler(seed);
         scheduler.holdFutureActors(heldThreads);
         FileSystem fileSystem = yielding ? new YieldingFileSystem(files, scheduler) : files;
-        database = Database.open(DIRECTORY, env(fileSystem), options, buildOptions);
+        database = Database.open(DIRECTORY, env(fileSystem), withFixedMemtableSize(options), buildOptions);
     }
 
     /**
@@ -157,7 +162,7 @@ public final class TestDatabase implements AutoCloseable {
     /** Opens a cluster node without creating table T. */
     TestDatabase(SimulatedFileSystem files, DatabaseOptions options, BuildOptions buildOptions, ReplicatedLog log) {
         scheduler = new DeterministicScheduler(1);
-        database = Database.open(DIRECTORY, env(files), options, buildOptions, log);
+        database = Database.open(DIRECTORY, env(files), withFixedMemtableSize(options), buildOptions, log);
     }
 
     private static TestDatabase withTable(TestDatabase opened, TableSpec table) {
@@ -367,5 +372,12 @@ public final class TestDatabase implements AutoCloseable {
     @Override
     public void close() {
         scheduler.close();
+    }
+
+    /** The default size depends on the number of open databases, which includes those that other tests have crashed. */
+    private static DatabaseOptions withFixedMemtableSize(DatabaseOptions options) {
+        return options.storage().memtableBytes() > 0
+                ? options
+                : options.withStorage(options.storage().withMemtableBytes(64 << 20));
     }
 }
