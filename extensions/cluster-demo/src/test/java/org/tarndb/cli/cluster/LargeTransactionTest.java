@@ -1,0 +1,38 @@
+package org.tarndb.cli.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("nightly")
+@Timeout(600)
+class LargeTransactionTest {
+    @Test
+    void replicatesTransactionLargerThanTheHeap(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+            throws Exception {
+        try (LocalCluster cluster =
+                new LocalCluster(directory, LocalCluster.QUICK_START, ";election_timeout=4s;limbo_timeout=60s")) {
+            cluster.nodes().forEach(node -> node.addJvmOptions("-Xmx128m"));
+            LocalNode absent = cluster.except(cluster.start()).get(0);
+            cluster.runIdempotent("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, u int UNIQUE, v text)");
+            absent.kill();
+            cluster.run("INSERT INTO t SELECT n, -n, repeat('x', 10000) FROM generate_series(1, 20000) n");
+
+            // The followers must now read the transaction from a log: one from its own, and one from the leader's.
+            cluster.except(cluster.leader()).forEach(LocalNode::kill);
+            cluster.start();
+            for (LocalNode node : cluster.nodes()) {
+                cluster.await(
+                        "node " + node + " to catch up",
+                        () -> !node.run("SELECT count(*) FROM t").isEmpty());
+                assertEquals(List.of("200000000"), node.run("SELECT sum(length(v)) FROM t WHERE u < 0"));
+            }
+        }
+    }
+}
