@@ -17,18 +17,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.SimulatedCluster.Commit;
 import org.tarndb.txn.SimulatedCluster.Node;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.LimboEntry;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.indexbuild.BuildOptions;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.replica.Proposal;
@@ -54,8 +64,12 @@ class ReplicationTest {
     }
 
     private void createBlobs() {
+        createBlobs(cluster, BLOBS);
+    }
+
+    private static void createBlobs(SimulatedCluster cluster, TableName name) {
         TableSpec spec = new TableSpec(
-                BLOBS, List.of(new ColumnDef("v", SqlType.TEXT, true, null)), List.of(), "blobs_pkey", List.of());
+                name, List.of(new ColumnDef("v", SqlType.TEXT, true, null)), List.of(), "blobs_pkey", List.of());
         cluster.write((db, transaction) -> transaction.execute(
                 "CREATE TABLE", Cancellation.never(), scope -> scope.schema().createTable(spec)));
     }
@@ -65,7 +79,10 @@ class ReplicationTest {
     }
 
     private static Commit insertBlobs(Node node, int rows, int bytes) {
-        TableDef table = blobs(node);
+        return insertBlobs(node, blobs(node), rows, bytes);
+    }
+
+    private static Commit insertBlobs(Node node, TableDef table, int rows, int bytes) {
         return node.prepare((db, transaction) -> transaction.execute("INSERT", Cancellation.never(), scope -> {
             for (int i = 0; i < rows; i++) {
                 scope.rows().insert(table, table.layout().encode(new Object[] {"x".repeat(bytes)}));
@@ -111,11 +128,17 @@ class ReplicationTest {
     }
 
     @Test
-    void ignoresEntryWithoutItsPredecessor() {
+    void stopsAtEntryWithoutItsPredecessor() {
         first.insert(1, 1);
         first.replica().nextEntry();
         first.insert(2, 2);
-        cluster.assertRows(Map.of());
+        byte[] entry = Objects.requireNonNull(first.replica().nextEntry()).bytes();
+        long next = second.replica().appliedIndex() + 1;
+        TarnException error =
+                assertThrows(TarnException.class, () -> second.replica().apply(1, next, entry));
+        assertEquals(ErrorCode.NODE_STOPPED, error.code());
+        assertEquals(Map.of(), second.db.rows());
+        first.stepDown();
     }
 
     @Test
@@ -322,6 +345,88 @@ class ReplicationTest {
         timeOut();
         assertEquals(ErrorCode.OUTCOME_UNKNOWN, large.error());
         assertEquals(ErrorCode.COMMIT_ROLLED_BACK, throttled.error());
+    }
+
+    @Test
+    void checkpointsLargeTransactionWhenItIsComplete() {
+        createBlobs();
+        insertBlobs(first, 25, MEGABYTE / 10);
+        cluster.replicate();
+        assertEquals(second.replica().position(), cluster.crash(1, 1).replica().position());
+    }
+
+    @Test
+    void followerForgetsPositionOfDroppedSequence() {
+        SequenceOptions options = new SequenceOptions(SqlType.BIGINT, 1, 1, 1, 100, 1, false);
+        SequencePosition position = new SequencePosition(32, true);
+        Changes changes = Changes.NONE;
+        for (long id : new long[] {100, 101}) {
+            changes = changes.with(new CatalogChange.PutObject(
+                            new SequenceDef(id, new TableName("public", "s" + id), options, null, id, 1)))
+                    .with(new CatalogChange.SetSequencePosition(id, position));
+        }
+        // The transaction that creates this sequence has not committed yet.
+        changes = changes.with(new CatalogChange.SetSequencePosition(102, position));
+        first.db.pipeline().prepare(changes, Durability.DEFAULT, null);
+        first.db.pipeline().prepare(Changes.ofCatalog(new CatalogChange.DropObject(100)), Durability.DEFAULT, null);
+        cluster.replicate();
+        assertEquals(
+                Map.of(101L, position, 102L, position),
+                second.db.database.confirmedVersion().sequencePositions());
+    }
+
+    @Test
+    void transferLeavesNoGapInHistory() {
+        first.db
+                .pipeline()
+                .prepare(
+                        Changes.ofCatalog(new CatalogChange.SetProperty("RETENTION", "1 hour")),
+                        Durability.DEFAULT,
+                        null);
+        cluster.replicate();
+        first.insert(1, 1);
+        first.insert(2, 2);
+        cluster.append();
+        cluster.commit();
+        first.catchUp();
+        second.copyFrom(first, chunk -> chunk);
+
+        long csn = first.replica().csn();
+        VersionHistory history = second.db.database.history();
+        assertEquals(csn, history.atCsn(csn).csn());
+        assertEquals(
+                ErrorCode.VERSION_NOT_AVAILABLE,
+                assertThrows(TarnException.class, () -> history.atCsn(csn - 1)).code());
+    }
+
+    @Test
+    void transferOfManySmallTablesFitsInMemtable() {
+        StorageOptions storage = new StorageOptions(TableEngine.LSM, MEGABYTE, MEGABYTE);
+        try (SimulatedCluster small =
+                new SimulatedCluster(DatabaseOptions.defaults().withStorage(storage), BuildOptions.DEFAULT)) {
+            Node leader = small.leader();
+            for (int i = 0; i < 10; i++) {
+                TableName name = new TableName("public", "blobs" + i);
+                createBlobs(small, name);
+                insertBlobs(
+                        leader,
+                        Objects.requireNonNull(
+                                leader.db.database.confirmed().catalog().table(name)),
+                        20,
+                        10_000);
+                small.settle();
+            }
+            Node receiver = small.nodes.get(1);
+            receiver.copyFrom(leader, chunk -> chunk);
+            List<NamedStore> stores = NamedStore.allOf(receiver.db.database.confirmedVersion());
+            assertEquals(
+                    200,
+                    stores.stream().mapToLong(named -> named.store().size()).sum());
+            assertTrue(stores.stream()
+                            .mapToLong(named -> named.store().heapBytes())
+                            .sum()
+                    < MEGABYTE);
+        }
     }
 
     @Test

@@ -108,7 +108,9 @@ final class Bootstrap {
     void joinOrFound() throws IOException {
         Survey survey = survey();
         survey.contacts.forEach(this::validate);
-        boolean initial = survey.contacts.stream().allMatch(contact -> contact.report.initial());
+        // An unreachable peer may hold commits that this node acknowledged before it lost its disk.
+        boolean initial =
+                survey.errors.isEmpty() && survey.contacts.stream().allMatch(contact -> contact.report.initial());
         for (Contact contact : survey.contacts) {
             if (initial || contact.report.isLeader()) {
                 copyFrom(contact.member, contact.cluster);

@@ -14,18 +14,22 @@ import java.security.KeyStore;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
 @Timeout(240)
@@ -200,6 +204,54 @@ class ClusterTest {
                 throw e;
             }
             return false;
+        }
+    }
+
+    @Test
+    void emptyNodeDistrustsInitialStateWhileAPeerIsUnreachable() throws Exception {
+        try (RaftServer b = startEmptyPeer("b");
+                RaftServer c = startEmptyPeer("c")) {
+            cluster.start("a", "abc", "");
+            cluster.awaitLocal("a", "role IN ('FOLLOWER', 'CANDIDATE')");
+        }
+        // Node b may have committed together with c and then lost its disk. Electing a would lose those commits.
+        cluster.start("b", "abc", ";limbo_timeout=100ms;allowed_locations=*");
+        cluster.awaitLocal("b", "cluster_id IS NOT NULL OR coalesce(error, '') LIKE 'could not reach node \"c\"%'");
+        assertEquals("0", cluster.local("b", "count(cluster_id)"));
+        assertFails("57P03", "quorum", () -> cluster.run("b", "BACKUP TO '" + directory.resolve("copy") + "'"));
+    }
+
+    private RaftServer startEmptyPeer(String name) {
+        ClusterOptions options = new ClusterOptions(
+                name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
+        return new NodeConfig(directory, options).startServer(directory.resolve("empty"), null, new BaseStateMachine());
+    }
+
+    @Test
+    void sessionStateAndEnginesAcrossFailover() throws Exception {
+        cluster.start("a", "ab", PATIENT + ";default_engine=memory");
+        cluster.start("b", "ab", PATIENT + ";default_engine=lsm");
+        for (int round = 0; round < 3; round++) {
+            String leader = cluster.leader();
+            String follower = cluster.followers().get(0);
+            assertFails("42P01", "scratch", () -> cluster.run(leader, "TABLE scratch"));
+            cluster.run(
+                    leader,
+                    "CREATE TEMPORARY TABLE scratch (id serial PRIMARY KEY, u int UNIQUE); INSERT INTO scratch (u) VALUES (1)");
+            cluster.run(leader, "CREATE TABLE IF NOT EXISTS on_" + leader + " AS TABLE scratch");
+            cluster.run(leader, "CREATE USER user" + round + "; GRANT SELECT ON on_" + leader + " TO user" + round);
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
+            assertEquals(follower, cluster.leader());
+            cluster.run(follower, "SET ROLE user" + round);
+            assertEquals("1", cluster.run(follower, "TABLE on_" + leader));
+            cluster.run(follower, "RESET ROLE; CREATE TABLE round" + round + " (x int)");
+        }
+        for (String node : List.of("a", "b")) {
+            assertEquals(
+                    "memory,lsm",
+                    cluster.run(
+                            node,
+                            "SELECT engine FROM information_schema.tarn_storage WHERE table_name LIKE 'on%' ORDER BY table_name"));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
@@ -384,10 +385,13 @@ public final class DefaultSession implements Session {
     /** Includes the writes of a leader, because "no rows updated" is a read too. A follower rejects writes at once. */
     private boolean needsCurrentState(DefaultPreparedSql prepared, StatementPlan plan) {
         Database database = engine.database();
-        return database.isReplicated()
-                && (plan instanceof QueryPlan
-                        ? prepared.parsed().readsReplicatedData()
-                        : !(plan instanceof CommandPlan) && database.isLeader());
+        if (!database.isReplicated()) {
+            return false;
+        }
+        if (plan instanceof CommandPlan) {
+            return prepared.parsed().statement() instanceof Backup;
+        }
+        return plan instanceof QueryPlan ? prepared.parsed().readsReplicatedData() : database.isLeader();
     }
 
     private Result query(DefaultPreparedSql prepared, StatementContext context) {

@@ -1,11 +1,13 @@
 package org.tarndb.txn.commit;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -64,7 +66,17 @@ public final class ChangeApplier {
      * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
      */
     public static DatabaseVersion replay(DatabaseVersion base, Changes changes, SortSpace sorts) {
-        return new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
+        DatabaseVersion version = new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
+        return version.catalog() == base.catalog() ? version : withoutDroppedCounters(version, base.catalog());
+    }
+
+    /** Discards the positions of dropped and restarted sequences, which a leader does without a record. */
+    private static DatabaseVersion withoutDroppedCounters(DatabaseVersion version, Catalog before) {
+        Set<Long> dropped = new HashSet<>();
+        before.objects(SequenceDef.class).forEach(sequence -> dropped.add(sequence.counterId()));
+        version.catalog().objects(SequenceDef.class).forEach(sequence -> dropped.remove(sequence.counterId()));
+        Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
+        return positions.keySet().removeAll(dropped) ? version.withSequencePositions(positions) : version;
     }
 
     /** Returns one table as a commit would leave it, or throws the error that its rows would cause. */

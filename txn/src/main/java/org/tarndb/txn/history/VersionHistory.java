@@ -119,6 +119,12 @@ public final class VersionHistory implements Evictable {
         newest = entry;
     }
 
+    /** Starts over from a version whose predecessors this node has not seen. Called under the commit latch. */
+    public synchronized void restartAt(DatabaseVersion version) {
+        clear();
+        onConfirmed(version);
+    }
+
     private synchronized void clear() {
         entries.clear();
         newest = null;

@@ -113,6 +113,9 @@ public final class StateTransfer implements AutoCloseable {
         private final StoreManager stores;
         private long expected;
 
+        /** The heap size of the LSM stores received so far. They share one limit, because no dump can reach them yet. */
+        private long heapBytes;
+
         Receiver(Supplier<byte[]> chunks, StoreManager stores) {
             this.chunks = chunks;
             this.stores = stores;
@@ -145,7 +148,7 @@ public final class StateTransfer implements AutoCloseable {
         }
 
         private SortedStore readStore(StoreSpace space) {
-            try (StoreLoader loader = space.loader()) {
+            try (StoreLoader loader = space.loader(space.privateHeapBytes() - heapBytes)) {
                 ByteReader chunk;
                 do {
                     chunk = nextChunk();
@@ -155,7 +158,9 @@ public final class StateTransfer implements AutoCloseable {
                         loader.add(key, value.length == 0 ? SortedStore.NO_VALUE : value);
                     }
                 } while (chunk.getBoolean());
-                return loader.build();
+                SortedStore store = loader.build();
+                heapBytes += space.isOnDisk() ? store.heapBytes() : 0;
+                return store;
             }
         }
 

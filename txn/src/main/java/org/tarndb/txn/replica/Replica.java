@@ -136,7 +136,7 @@ public final class Replica {
             LogEntry entry = content == null ? null : LogEntry.decode(content);
             if (entry != null && content != null && followsOn(entry, term)) {
                 apply(entry, position);
-                journal.onApplied(entry.complete() ? entry.items().size() : 0, content.length);
+                journal.onApplied(entry, content.length);
             }
             // A checkpoint must not skip the fragments of an incomplete record.
             pipeline.underLatch(() ->
@@ -151,6 +151,11 @@ public final class Replica {
 
     /** Returns whether an entry was prepared on the current state. Every node reaches the same answer. */
     private boolean followsOn(LogEntry entry, long term) {
+        // Skipping new commits of the current leader would leave this node stale while it appears to be current.
+        if (entry.term() == term && entry.lastCsn() > csn() && entry.previousCsn() != csn()) {
+            throw TarnException.internal(
+                    "log entry follows CSN " + entry.previousCsn() + ", but this node is at CSN " + csn());
+        }
         return entry.term() == term && entry.previousCsn() == csn() && entry.offsetBytes() == fragments.sizeBytes();
     }
 
@@ -321,7 +326,10 @@ public final class Replica {
             if (position.index() >= appliedIndex()) {
                 beforeSwap.accept(position);
                 fragments.close();
-                pipeline.install(state);
+                pipeline.underLatch(() -> {
+                    context.history.restartAt(state.version());
+                    pipeline.install(state);
+                });
                 applied = position;
             }
         }

@@ -43,8 +43,13 @@ public final class ReplicatedJournal implements Journal {
     }
 
     /** Counts an entry. Called only by the thread that applies the log. */
-    void onApplied(int records, long bytes) {
-        appliedBytes.addAndGet(bytes);
+    void onApplied(LogEntry entry, long bytes) {
+        int records = 0;
+        // A checkpoint frees the fragments of a record only after the last one.
+        if (entry.complete()) {
+            records = entry.items().size();
+            appliedBytes.addAndGet(entry.offsetBytes() + bytes);
+        }
         JournalStatistics old = statistics;
         statistics = new JournalStatistics(
                 old.records() + records, old.bytes() + bytes, old.batches() + 1, old.forces() + 1);

@@ -37,7 +37,7 @@ public final class TransactionContext {
     public final SortSpace sorts;
     public final StoreManager stores;
     public final Sequences sequences;
-    private final VersionHistory history;
+    public final VersionHistory history;
     private final @Nullable MaintenanceScheduler scheduler;
     private final @Nullable WriteThrottle throttle;
 
