@@ -138,7 +138,6 @@ class ReplicationTest {
                 assertThrows(TarnException.class, () -> second.replica().apply(1, next, entry));
         assertEquals(ErrorCode.NODE_STOPPED, error.code());
         assertEquals(Map.of(), second.db.rows());
-        first.stepDown();
     }
 
     @Test

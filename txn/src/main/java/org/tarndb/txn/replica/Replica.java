@@ -152,7 +152,7 @@ public final class Replica {
     /** Returns whether an entry was prepared on the current state. Every node reaches the same answer. */
     private boolean followsOn(LogEntry entry, long term) {
         // Skipping new commits of the current leader would leave this node stale while it appears to be current.
-        if (entry.term() == term && entry.lastCsn() > csn() && entry.previousCsn() != csn()) {
+        if (entry.term() == term && entry.previousCsn() > csn()) {
             throw TarnException.internal(
                     "log entry follows CSN " + entry.previousCsn() + ", but this node is at CSN " + csn());
         }
