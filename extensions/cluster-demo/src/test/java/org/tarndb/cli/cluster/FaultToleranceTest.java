@@ -87,6 +87,7 @@ class FaultToleranceTest {
                 : cluster.except(leader).get(random.nextInt(2));
         System.out.printf(Locale.ROOT, "Round %d: %s, leader %s, victim %s", round + 1, fault, leader, victim);
         nemesis.inject(fault, leader, victim);
+        cluster.start();
         LocalCluster.Condition progress = nemesis.clients().progress();
         Bank.awaitBuilds(cluster);
         cluster.await("commits after the repair", progress);

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 
-/** Injects a fault, lets it take effect, and repairs it. Whenever a majority remains, it must go on committing. */
+/** Injects a fault, lets it take effect, and removes it. A remaining majority must keep committing. The caller restarts killed nodes. */
 record Nemesis(LocalCluster cluster, Network network, Clients clients, Random random) {
     static final long ELECTION_MILLIS = 1000;
 
@@ -58,7 +58,6 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
             shell("prlimit --fsize=unlimited: --pid " + victim.pid());
         }
         network.heal();
-        cluster.start();
     }
 
     private void begin(Fault fault, LocalNode leader, LocalNode follower, LocalNode victim) throws Exception {
