@@ -153,7 +153,7 @@ class SequenceCrashTest {
                 .forEach(file ->
                         assertFalse(new String(files.contents(file), StandardCharsets.ISO_8859_1).contains("unsaved")));
         withDatabase(files, client -> {
-            assertEquals("[[7, 1, text]]", client.text("SELECT a, n, obj_description('v') FROM v"));
+            assertEquals("[[7, 1, text]]", client.text("SELECT a, n, obj_description('v'::regclass) FROM v"));
             client.run("DROP TABLE t CASCADE");
             assertEquals(List.of(), List.copyOf(client.session().catalog().objects()));
         });
