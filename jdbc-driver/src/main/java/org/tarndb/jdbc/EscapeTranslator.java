@@ -194,6 +194,7 @@ final class EscapeTranslator {
             case "TINYINT" -> "SMALLINT";
             case "CHAR", "NCHAR", "NVARCHAR", "LONGVARCHAR", "LONGNVARCHAR", "CLOB", "NCLOB" -> "VARCHAR";
             case "BINARY", "VARBINARY", "LONGVARBINARY", "BLOB" -> "BYTEA";
+            case "TIME_WITH_TIMEZONE" -> "TIME";
             case "TIMESTAMP_WITH_TIMEZONE" -> "TIMESTAMPTZ";
             default -> bare;
         };

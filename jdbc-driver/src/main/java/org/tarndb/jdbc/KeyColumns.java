@@ -6,20 +6,20 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** The columns that an application requests as generated keys. The factory methods return null if there are none. */
-record KeyColumns(Function<TableDef, List<ColumnDef>> chooser) {
+record KeyColumns(UnaryOperator<List<TargetColumn>> chooser) {
     private static final Pattern LITERAL = Pattern.compile("(?i)-?[\\d.]+|(\\w+ )?('[^']*')++|true|false|null");
 
     static @Nullable KeyColumns of(int flag) throws SQLException {
@@ -33,24 +33,22 @@ record KeyColumns(Function<TableDef, List<ColumnDef>> chooser) {
     static @Nullable KeyColumns of(int @Nullable [] indexes) {
         return indexes == null || indexes.length == 0
                 ? null
-                : new KeyColumns(table -> Arrays.stream(indexes)
-                        .mapToObj(index -> byIndex(table.columns(), index))
+                : new KeyColumns(columns -> Arrays.stream(indexes)
+                        .mapToObj(index -> byIndex(columns, index))
                         .toList());
     }
 
     static @Nullable KeyColumns of(String @Nullable [] names) {
         return names == null || names.length == 0
                 ? null
-                : new KeyColumns(table -> Arrays.stream(names)
-                        .map(name -> byName(table.columns(), name))
-                        .toList());
+                : new KeyColumns(columns ->
+                        Arrays.stream(names).map(name -> byName(columns, name)).toList());
     }
 
     /** Selects key and computed columns, as H2 does. Callers such as Spring's {@code KeyHolder} reject further columns. */
-    private static List<ColumnDef> generated(TableDef table) {
-        return table.columns().stream()
-                .filter(column ->
-                        table.primaryKey().contains(table.ordinalOf(column.name())) || isComputed(column.defaultSql()))
+    private static List<TargetColumn> generated(List<TargetColumn> columns) {
+        return columns.stream()
+                .filter(column -> column.primaryKey() || isComputed(column.defaultSql()))
                 .toList();
     }
 
@@ -58,7 +56,7 @@ record KeyColumns(Function<TableDef, List<ColumnDef>> chooser) {
         return defaultSql != null && !LITERAL.matcher(defaultSql).matches();
     }
 
-    private static ColumnDef byIndex(List<ColumnDef> columns, int index) {
+    private static TargetColumn byIndex(List<TargetColumn> columns, int index) {
         if (index < 1 || index > columns.size()) {
             throw new TarnException(
                     ErrorCode.INVALID_INDEX, "generated key column index " + index + " is out of range");
@@ -66,7 +64,7 @@ record KeyColumns(Function<TableDef, List<ColumnDef>> chooser) {
         return columns.get(index - 1);
     }
 
-    private static ColumnDef byName(List<ColumnDef> columns, @Nullable String name) {
+    private static TargetColumn byName(List<TargetColumn> columns, @Nullable String name) {
         return columns.stream()
                 .filter(column -> column.name().equalsIgnoreCase(name))
                 .max(Comparator.comparing(column -> column.name().equals(name)))

@@ -1,10 +1,8 @@
 package org.tarndb.planner.api;
 
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -33,7 +31,11 @@ public interface PreparedSql {
      *
      * @param chooser selects the returned columns of the target table; if it selects none, the result is null
      */
-    default @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
+    default @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
         return null;
     }
+
+    /** A column of the table that a statement modifies. */
+    record TargetColumn(
+            String name, boolean primaryKey, @Nullable String defaultSql) {}
 }

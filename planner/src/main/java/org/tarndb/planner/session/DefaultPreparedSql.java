@@ -3,7 +3,7 @@ package org.tarndb.planner.session;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +15,7 @@ import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.DmlPlan;
@@ -23,7 +24,6 @@ import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -193,7 +193,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     @Override
-    public @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
+    public @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         if (!(body instanceof DmlStatement dml)) {
             return null;
@@ -207,7 +207,12 @@ final class DefaultPreparedSql implements PreparedSql {
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();
-        List<ColumnDef> returned = chooser.apply(table);
+        List<TargetColumn> returned = chooser.apply(table.columns().stream()
+                .map(column -> new TargetColumn(
+                        column.name(),
+                        table.primaryKey().contains(table.ordinalOf(column.name())),
+                        column.defaultSql()))
+                .toList());
         if (returned.isEmpty()) {
             return null;
         }

@@ -6,12 +6,13 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.Plan;
@@ -22,9 +23,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -78,7 +77,7 @@ final class GenericPlans {
         }
 
         @Override
-        public @Nullable String withReturning(Function<TableDef, List<ColumnDef>> chooser) {
+        public @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
             return generic.withReturning(chooser);
         }
     }

@@ -438,6 +438,8 @@ final class SessionSettings {
         String name = info.searchPath().temporarySchema();
         if (name != null) {
             session.engine().database().dropTemporarySchema(name);
+            // The drop is confirmed later, but the objects must disappear now.
+            info = info.withSearchPath(info.searchPath().withTemporarySchema(null));
         }
     }
 

@@ -32,7 +32,7 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
         return new SearchPath(changed, temporarySchema, user);
     }
 
-    public SearchPath withTemporarySchema(String changed) {
+    public SearchPath withTemporarySchema(@Nullable String changed) {
         return new SearchPath(schemas, changed, user);
     }
 
