@@ -22,11 +22,9 @@ import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
 import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.IndexBuildProgress;
-import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.Cancellation;
@@ -50,10 +48,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     private long updateCount = NO_UPDATE_COUNT;
     /** The results that {@link #getMoreResults} has not reached yet. */
     private Iterator<Result> moreResults = Collections.emptyIterator();
-    /** The columns of the generated keys, or null if the last execution requested none. */
-    private @Nullable List<ResultColumn> keyColumns;
-
-    private List<@Nullable Object[]> keys = List.of();
+    /** Null if the last execution requested no keys. */
+    private @Nullable GeneratedKeys keys;
 
     /** Result sets left open by {@link #KEEP_CURRENT_RESULT}. Modified only under the connection's session lock. */
     private final List<TarnResultSet> retainedResultSets = new ArrayList<>(0);
@@ -97,10 +93,25 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
      * request made during planning is not lost.
      */
     protected final void startExecution() {
-        keyColumns = null;
-        keys = List.of();
         if (cancellation.isCancelled()) {
             cancellation = connection.session().newCancellation();
+        }
+        releaseKeys();
+    }
+
+    private void releaseKeys() {
+        if (keys == null) {
+            return;
+        }
+        connection.lockSession();
+        try {
+            GeneratedKeys released = keys;
+            keys = null;
+            if (released != null) {
+                released.release();
+            }
+        } finally {
+            connection.unlockSession();
         }
     }
 
@@ -142,13 +153,10 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     /** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
     private void storeKeys(Result result) {
         try (Rows rows = Objects.requireNonNull(result.rows())) {
-            if (keyColumns == null) {
-                keyColumns = rows.columns();
-                keys = new ArrayList<>();
+            if (keys == null) {
+                keys = new GeneratedKeys(connection.session().newBuffer(rows.columns()));
             }
-            for (updateCount = 0; rows.next(); updateCount++) {
-                keys.add(rows.toArray());
-            }
+            updateCount = keys.addAll(rows);
         }
     }
 
@@ -281,11 +289,15 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     @Override
     public final ResultSet getGeneratedKeys() throws SQLException {
         requireOpen();
-        return new TarnResultSet(
-                connection,
-                keyColumns == null
-                        ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS)
-                        : new ListRows(keyColumns, keys));
+        connection.lockSession();
+        try {
+            return new TarnResultSet(
+                    connection, keys == null ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS) : keys.open());
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
+        } finally {
+            connection.unlockSession();
+        }
     }
 
     // Results
@@ -429,7 +441,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         boolean rolledBack =
                 !autoCommitted && String.valueOf(cause.getSQLState()).startsWith("40");
         if (rolledBack) {
-            keys = List.of();
+            releaseKeys();
         }
         long[] completed = new long[rolledBack ? 0 : failedIndex];
         System.arraycopy(counts, 0, completed, 0, completed.length);
@@ -467,7 +479,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             closeRetainedResultSets();
             moreResults.forEachRemaining(Result::discard);
             moreResults = Collections.emptyIterator();
-            keys = List.of();
+            releaseKeys();
         } catch (RuntimeException e) {
             throw SqlErrors.of(e);
         } finally {

@@ -17,6 +17,11 @@ public final class Savepoint {
         this.changes = changes;
     }
 
+    /** Estimates the heap size of the changes that this savepoint retains, but a later one has overwritten or spilled. */
+    public long bytesNotIn(Savepoint later) {
+        return changes.writeSet().bytesNotIn(later.changes.writeSet());
+    }
+
     Transaction transaction() {
         return transaction;
     }

@@ -55,6 +55,9 @@ public interface Session extends AutoCloseable {
      *
      * @param maxRows the maximum number of rows, or 0 for all */
     ScrollableRows materialize(Rows source, long maxRows);
+
+    /** Creates an empty buffer that lasts until it or the session is closed. */
+    RowBuffer newBuffer(List<ResultColumn> columns);
     /** Sets the listener for online index builds that subsequent statements wait for. */
     void setBuildListener(IndexBuildListener listener);
 

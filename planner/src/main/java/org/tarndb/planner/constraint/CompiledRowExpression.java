@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -68,7 +69,8 @@ public final class CompiledRowExpression implements RowExpression {
             fill(vector, reader, row, columns[i]);
             vectors[i] = vector;
         }
-        return compiled.evaluate(Batch.of(vectors, 1), context).get(0);
+        return compiled.evaluate(Batch.of(vectors, 1), new BoundedContext(context))
+                .get(0);
     }
 
     private static void fill(ColumnVector vector, RowReader reader, byte[] row, int column) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
@@ -25,7 +24,7 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
 /** The state of one execution of a plan, including its read snapshot, parameters and memory budget. Not thread-safe. */
-public final class ExecutionContext implements EvaluationContext {
+public final class ExecutionContext implements PooledContext {
     private final ReadView view;
     private final Parameters parameters;
     private final Cancellation cancellation;
@@ -139,12 +138,13 @@ public final class ExecutionContext implements EvaluationContext {
         bindings.rowGoal = rows;
     }
 
+    @Override
     public QueryMemory memory() {
         return memory;
     }
-    /** Sets the reservation for computed values and returns the previous one. */
-    @Nullable
-    Reservation swapValueMemory(@Nullable Reservation reservation) {
+
+    @Override
+    public @Nullable Reservation swapValueMemory(@Nullable Reservation reservation) {
         Reservation previous = bindings.valueMemory;
         bindings.valueMemory = reservation;
         return previous;

@@ -3,13 +3,13 @@ package org.tarndb.planner.exec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.SessionMemory;
 
 /** A result that is complete before the client reads it. It spills to disk if necessary. Not thread-safe. */
-public final class ResultBuffer implements ScrollableRows {
+public final class ResultBuffer implements RowBuffer {
     private final List<ResultColumn> columns;
     private final RowSpool rows;
     private final Runnable onClose;
@@ -37,19 +37,25 @@ public final class ResultBuffer implements ScrollableRows {
     }
     /** Reads up to {@code maxRows} rows, or all rows for 0, into a result that outlives its statement. Closes the source. */
     public static ResultBuffer copyOf(Rows source, long maxRows, SessionMemory session) {
-        QueryMemory memory = session.newQuery();
+        ResultBuffer result = inSession(source.columns(), session);
         try (source) {
-            ResultBuffer result = new ResultBuffer(source.columns(), memory, memory::close);
             while ((maxRows == 0 || result.size() < maxRows) && source.next()) {
                 result.add(source.toArray());
             }
             return result;
         } catch (RuntimeException | Error e) {
-            memory.close();
+            result.close();
             throw e;
         }
     }
 
+    /** Creates an empty result that outlives the current statement. */
+    public static ResultBuffer inSession(List<ResultColumn> columns, SessionMemory session) {
+        QueryMemory memory = session.newQuery();
+        return new ResultBuffer(columns, memory, memory::close);
+    }
+
+    @Override
     public void add(@Nullable Object[] row) {
         rows.add(row);
     }

@@ -3,6 +3,7 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
@@ -64,7 +65,7 @@ public final class ExprCompiler {
             return new PerBatchEvaluator(node);
         }
         try {
-            Object value = node.evaluate(CompiledExpr.ONE_ROW, ConstantContext.INSTANCE)
+            Object value = node.evaluate(CompiledExpr.ONE_ROW, new BoundedContext(ConstantContext.INSTANCE))
                     .get(0);
             boolean large = value != null
                     && !(node instanceof CoercionEvaluator)

@@ -22,6 +22,8 @@ import org.tarndb.planner.api.IndexBuildListener;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.ScrollableRows;
@@ -261,6 +263,11 @@ public final class DefaultSession implements Session {
     @Override
     public ScrollableRows materialize(Rows source, long maxRows) {
         return ResultBuffer.copyOf(source, maxRows, memory);
+    }
+
+    @Override
+    public RowBuffer newBuffer(List<ResultColumn> columns) {
+        return ResultBuffer.inSession(columns, memory);
     }
 
     SessionMemory memory() {

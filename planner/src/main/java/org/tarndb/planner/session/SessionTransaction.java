@@ -484,17 +484,18 @@ final class SessionTransaction {
 
     TransactionSavepoint setSavepoint(@Nullable String name) {
         requireBlock();
-        long totalBytes = BYTES_PER_SAVEPOINT
-                + (name == null ? 0 : 2L * name.length())
-                + (savepoints.isEmpty()
-                        ? 0
-                        : savepoints.get(savepoints.size() - 1).totalBytes());
+        Savepoint undoPoint = current().savepoint();
+        long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
+        if (!savepoints.isEmpty()) {
+            TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
+            totalBytes += previous.totalBytes() + previous.undoPoint().bytesNotIn(undoPoint);
+        }
         if (totalBytes > MAX_SAVEPOINT_BYTES) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
                     .withHint("Release some with RELEASE SAVEPOINT.");
         }
-        TransactionSavepoint savepoint = new TransactionSavepoint(
-                ++lastSavepointId, name, current().savepoint(), locks.transactionLockCount(), totalBytes);
+        TransactionSavepoint savepoint =
+                new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), totalBytes);
 
         savepoints.add(savepoint);
         return savepoint;

@@ -112,6 +112,15 @@ public final class WriteSet {
         return bytes;
     }
 
+    /** Estimates the heap size that this write set does not share with a later one. */
+    public long bytesNotIn(WriteSet later) {
+        long bytes = 0;
+        for (TableWrites table : tables) {
+            bytes += table.rows.bytesNotIn(later.changesOf(table.tableId));
+        }
+        return bytes;
+    }
+
     /** Returns the cumulative size of all rows added by {@link #put}, including those overwritten or spilled since. */
     public long writtenBytes() {
         return writtenBytes;

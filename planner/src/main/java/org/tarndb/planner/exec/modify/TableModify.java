@@ -79,7 +79,7 @@ public record TableModify(
     Result write(Plan source, ExecutionContext execution) {
         // Opening the source runs the statements in WITH, which must finish before a bulk insert starts.
         try (Operator rows = source.open(execution)) {
-            TableWriter writer = new TableWriter(this, execution.scope(), execution, execution::memory);
+            TableWriter writer = new TableWriter(this, execution.scope(), execution);
             for (Batch batch; (batch = rows.next()) != null; ) {
                 for (int row = 0; row < batch.size(); row++) {
                     writer.process(batch.row(row));

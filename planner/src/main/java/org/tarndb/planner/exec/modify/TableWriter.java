@@ -1,15 +1,13 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
@@ -17,7 +15,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
-import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.Reservation;
 
 /** One execution of a {@link TableModify}. Not thread-safe. */
 public final class TableWriter {
@@ -27,26 +25,26 @@ public final class TableWriter {
     private final TableModify plan;
     private final TableDef table;
     private final RowWriter rows;
-    private final EvaluationContext context;
+    private final PooledContext context;
+    /** The values that expressions have computed for the current row. */
+    private final Reservation valueMemory;
+
     private final @Nullable Upsert upsert;
     private final @Nullable ResultBuffer returned;
     private final CurrentRow current;
     private long count;
 
-    public TableWriter(TableModify plan, StatementScope scope, StatementContext context) {
-        this(plan, scope, context, context::memory);
-    }
-
-    TableWriter(TableModify plan, StatementScope scope, EvaluationContext context, Supplier<QueryMemory> memory) {
+    public TableWriter(TableModify plan, StatementScope scope, PooledContext context) {
         this.plan = plan;
         this.table = plan.target().table();
         this.rows = scope.rows();
         this.context = context;
+        this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
         this.upsert = onConflict == null
                 ? null
                 : rows.upsert(table, onConflict.arbiters(), onConflict.action().kind() == Action.Kind.UPDATE);
-        this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), memory.get());
+        this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.current = new CurrentRow(table);
         if (plan.isBulkInsert()) {
             rows.beginBulkInsert(table);
@@ -57,6 +55,20 @@ public final class TableWriter {
     void process(@Nullable Object[] source) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            performActions();
+        } finally {
+            endRow(outer);
+        }
+    }
+
+    private void endRow(@Nullable Reservation outer) {
+        valueMemory.release();
+        context.swapValueMemory(outer);
+    }
+
+    private void performActions() {
         for (Action action : plan.actions()) {
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
@@ -72,7 +84,7 @@ public final class TableWriter {
         current.kind = action.kind();
         current.newValues = null;
         if (action.kind() == Action.Kind.INSERT) {
-            insert(assign(action, new @Nullable Object[table.columns().size()]));
+            insertRow(assign(action, new @Nullable Object[table.columns().size()]));
         } else if (action.kind() != Action.Kind.NOTHING) {
             change(
                     action,
@@ -83,7 +95,16 @@ public final class TableWriter {
 
     /** Inserts a row whose values, other than those of generated columns, already have the column types. */
     public void insert(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, context);
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            insertRow(values);
+        } finally {
+            endRow(outer);
+        }
+    }
+
+    private void insertRow(@Nullable Object[] values) {
+        byte[] row = encode(values);
         current.oldRow = null;
         current.newValues = values;
         if (upsert == null) {
@@ -127,7 +148,13 @@ public final class TableWriter {
     private byte[] encodeUpdated(Action action, byte[] row) {
         @Nullable Object[] values = assign(action, table.layout().decode(row));
         current.newValues = values;
-        return plan.target().encode(values, context);
+        return encode(values);
+    }
+
+    private byte[] encode(@Nullable Object[] values) {
+        byte[] row = plan.target().encode(values, context);
+        valueMemory.release(); // The write set accounts for the row.
+        return row;
     }
 
     private @Nullable Object[] assign(Action action, @Nullable Object[] values) {
@@ -144,6 +171,7 @@ public final class TableWriter {
             for (int i = 0; i < row.length; i++) {
                 row[i] = plan.returning().get(i).evaluate(current, context);
             }
+            valueMemory.release();
             returned.add(row);
         }
     }

@@ -14,10 +14,10 @@ import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.PointInTime;
+import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
-import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
@@ -31,6 +31,7 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
@@ -41,7 +42,7 @@ import org.tarndb.txn.view.VersionReadView;
 /**
  * The state of one execution of a plan. It is reused if the statement is restarted. Confined to the executing thread.
  */
-public final class StatementContext implements EvaluationContext, VersionResolver {
+public final class StatementContext implements PooledContext, VersionResolver {
     private final Env env;
     private final SessionMemory sessionMemory;
     private final SessionInfo session;
@@ -53,6 +54,7 @@ public final class StatementContext implements EvaluationContext, VersionResolve
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
     private @Nullable QueryMemory memory;
+    private @Nullable Reservation valueMemory;
     private @Nullable Map<Integer, SqlType> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
@@ -244,7 +246,21 @@ public final class StatementContext implements EvaluationContext, VersionResolve
         return open.table(source);
     }
 
-    /** Returns the memory and temporary files of this execution. */
+    @Override
+    public @Nullable Reservation swapValueMemory(@Nullable Reservation reservation) {
+        Reservation previous = valueMemory;
+        valueMemory = reservation;
+        return previous;
+    }
+
+    @Override
+    public void onComputed(SqlType type, Object value) {
+        if (valueMemory != null) {
+            valueMemory.add(type.heapBytes(value));
+        }
+    }
+
+    @Override
     public QueryMemory memory() {
         if (memory == null) {
             memory = sessionMemory.newQuery();

@@ -1,0 +1,16 @@
+package org.tarndb.planner.exec;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.Reservation;
+
+/** An evaluation context that can charge computed values to the memory pool. Not thread-safe. */
+public interface PooledContext extends EvaluationContext {
+    /** Returns the memory and temporary files of the statement. */
+    QueryMemory memory();
+
+    /** Sets the reservation for computed values and returns the previous one. */
+    @Nullable
+    Reservation swapValueMemory(@Nullable Reservation reservation);
+}
