@@ -164,6 +164,75 @@ class LsmEngineTest {
     }
 
     @Test
+    void compactionsOfManySmallTablesShareManifests() throws SQLException {
+        int tables = 20;
+        for (int i = 0; i < tables; i++) {
+            run("CREATE TABLE s" + i + " AS SELECT repeat('a', 2000) v");
+        }
+        run("CHECKPOINT");
+        for (int i = 0; i < tables; i++) {
+            run("UPDATE s" + i + " SET v = repeat('b', 2000)");
+        }
+        long before = manifestNumber();
+        run("CHECKPOINT");
+        assertEquals(tables, metric("lsm.compactions"));
+        assertEquals(2, manifestNumber() - before);
+        assertNoObsoleteRuns();
+    }
+
+    private long manifestNumber() {
+        return files.allFiles().stream()
+                .map(path -> String.valueOf(path.getFileName()))
+                .filter(name -> name.endsWith(".manifest"))
+                .mapToLong(name -> Long.parseLong(name.replace(".manifest", "")))
+                .max()
+                .orElseThrow();
+    }
+
+    @Test
+    void rejectsOverlongKeys() throws SQLException {
+        run(
+                "CREATE TABLE k (a text PRIMARY KEY, b text UNIQUE, c text, d text)",
+                "CREATE INDEX ON k (c)",
+                "INSERT INTO k VALUES ('a', 'b', repeat('c', 16000), repeat('d', 17000))");
+        for (String sql : List.of(
+                "UPDATE k SET a = d",
+                "UPDATE k SET b = d",
+                "UPDATE k SET c = d",
+                "CREATE INDEX ON k (d)",
+                "CREATE INDEX CONCURRENTLY ON k (d)")) {
+            assertFails("54000", () -> run(sql));
+        }
+        assertEquals(List.of("OK", "OK", "OK"), column("CHECK TABLE k"));
+    }
+
+    @Test
+    void generatedKeysSpillAndOutliveTheirStatement() throws SQLException {
+        run("SET work_mem = '64kB'");
+        ResultSet keys;
+        try (PreparedStatement insert = connection.prepareStatement(
+                "INSERT INTO t VALUES (?, NULL, repeat('x', 4000))", new String[] {"id", "pad"})) {
+            for (int id = 0; id < 50; id++) {
+                insert.setInt(1, id);
+                insert.addBatch();
+            }
+            insert.executeBatch();
+            keys = insert.getGeneratedKeys();
+        }
+        assertEquals(
+                1,
+                files.allFiles().stream()
+                        .filter(path -> path.startsWith(DIRECTORY.resolve("tmp")))
+                        .count());
+        for (int id = 0; id < 50; id++) {
+            assertTrue(keys.next());
+            assertEquals(id, keys.getInt(1));
+        }
+        keys.close();
+        assertTrue(files.allFiles().stream().noneMatch(path -> path.startsWith(DIRECTORY.resolve("tmp"))));
+    }
+
+    @Test
     void changesEngineAndKeepsItAfterReopening() throws SQLException {
         load(0, 1000);
         assertEquals("lsm", status("engine"));

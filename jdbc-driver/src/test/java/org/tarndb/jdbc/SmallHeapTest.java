@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests queries that exhaust the heap of a separate JVM while another connection commits. */
@@ -48,6 +49,46 @@ class SmallHeapTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         boolean ended = process.waitFor(1, TimeUnit.MINUTES);
         assertEquals("done", ended ? output.strip() : "not ended: " + output);
+    }
+
+    @Test
+    void largeRowsAndSavepointsNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(LargeRows.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program whose single rows and savepoints need more memory than its heap has. */
+    static final class LargeRows {
+        private static final String VALUE = "greatest(" + "repeat(v, 1900000), ".repeat(40) + "'')";
+        private static final String CONSTANT = VALUE.replace("v,", "'x',");
+
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0]);
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE t (v text, b bytea); INSERT INTO t VALUES ('x')");
+                assertFails("53200", () -> statement.execute("UPDATE t SET v = v RETURNING " + VALUE));
+                assertFails("53200", () -> statement.execute("INSERT INTO t VALUES (" + CONSTANT + ")"));
+                assertFails("53200", () -> statement.execute("SELECT 1 LIMIT length(" + CONSTANT + ")"));
+                assertFails("54000", () -> statement.execute("CREATE INDEX ON t (length(" + VALUE + "))"));
+                connection.setAutoCommit(false);
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO t (b) VALUES (?)");
+                insert.setBytes(1, new byte[9_000_000]);
+                assertFails("54000", insert::execute);
+                insert.setBytes(1, new byte[100_000]);
+                assertFails("54000", () -> {
+                    for (int i = 0; i < 1000; i++) {
+                        connection.setSavepoint();
+                        insert.execute();
+                    }
+                });
+                connection.commit();
+            }
+            System.out.println("done");
+        }
+
+        private static void assertFails(String state, Executable action) {
+            SQLException e = assertThrows(SQLException.class, action);
+            assertEquals(state, e.getSQLState(), e::toString);
+        }
     }
 
     @Test

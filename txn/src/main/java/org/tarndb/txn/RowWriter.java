@@ -14,6 +14,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
@@ -295,6 +296,7 @@ public final class RowWriter {
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         check(table, key, newRow);
+        checkKeyLength(table, key.length);
         lockUniqueKeys(table, key, oldRow, newRow);
         byte[] stamped = transaction.stamp(table, newRow);
         if (bulk == null) {
@@ -320,6 +322,24 @@ public final class RowWriter {
         rowCheck.check(key, row);
     }
 
+    private byte @Nullable [] checkedKey(IndexEntries index, byte[] rowKey, byte[] row) {
+        byte[] key = index.keyForWrite(rowKey, row);
+        if (key != null) {
+            checkKeyLength(index.table(), key.length + rowKey.length);
+        }
+        return key;
+    }
+
+    private void checkKeyLength(TableDef table, int bytes) {
+        if (bytes > StoreSpace.MAX_KEY_BYTES) {
+            transaction
+                    .sorts()
+                    .stores()
+                    .space(table)
+                    .checkKeyLength(bytes, table.name().toString());
+        }
+    }
+
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
         lockUniqueKeys(table, key, oldRow, null);
         statement.putRow(table, key, WriteSet.DELETED);
@@ -333,13 +353,15 @@ public final class RowWriter {
         for (IndexEntries index : table.entries()) {
             if (!index.index().unique()) {
                 index.compile();
-                if (newRow != null && index.isComputed()) {
-                    index.keyForWrite(rowKey, newRow);
+                // Escaping can double the length of a value in a key.
+                if (newRow != null
+                        && (index.isComputed() || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
+                    checkedKey(index, rowKey, newRow);
                 }
                 continue;
             }
             byte[] oldKey = oldRow == null ? null : keyIfConstrained(index, index.keyIfComputable(oldRow));
-            byte[] newKey = newRow == null ? null : keyIfConstrained(index, index.keyForWrite(rowKey, newRow));
+            byte[] newKey = newRow == null ? null : keyIfConstrained(index, checkedKey(index, rowKey, newRow));
             if (Arrays.equals(oldKey, newKey)) {
                 continue;
             }

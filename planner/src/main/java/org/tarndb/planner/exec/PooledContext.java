@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.txn.memory.QueryMemory;
@@ -13,4 +14,19 @@ public interface PooledContext extends EvaluationContext {
     /** Sets the reservation for computed values and returns the previous one. */
     @Nullable
     Reservation swapValueMemory(@Nullable Reservation reservation);
+
+    @Override
+    default <T> T bounded(Function<EvaluationContext, T> evaluation) {
+        Reservation own = memory().newReservation();
+        Reservation outer = swapValueMemory(own);
+        if (outer != null) {
+            swapValueMemory(outer); // The caller accounts for the result too.
+        }
+        try {
+            return evaluation.apply(this);
+        } finally {
+            own.release();
+            swapValueMemory(outer);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.time.Instant;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
@@ -24,6 +25,11 @@ public final class BoundedContext implements EvaluationContext {
     public void onComputed(SqlType type, Object value) {
         computedBytes += type.heapBytes(value);
         ResultSize.checkHeapBytes(computedBytes / 2); // Allows an operand and a result of the largest size.
+    }
+
+    @Override
+    public <T> T bounded(Function<EvaluationContext, T> evaluation) {
+        return evaluation.apply(this);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.time.Instant;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
@@ -32,4 +33,9 @@ public interface EvaluationContext {
 
     /** Accounts for the memory of a value that an expression has computed. Throws OUT_OF_MEMORY if the pool is full. */
     default void onComputed(SqlType type, Object value) {}
+
+    /** Runs one evaluation in a context that limits the total size of its intermediate values. */
+    default <T> T bounded(Function<EvaluationContext, T> evaluation) {
+        return evaluation.apply(new BoundedContext(this));
+    }
 }

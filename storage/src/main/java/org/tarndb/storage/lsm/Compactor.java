@@ -2,9 +2,11 @@ package org.tarndb.storage.lsm;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.Compaction;
@@ -17,15 +19,18 @@ import org.tarndb.storage.version.NamedStore;
 final class Compactor {
     private static final int PREEMPTION_RATIO = 4;
 
+    /** Planning and writing a manifest visit every store, so small compactions share that cost in batches. */
+    private static final long BATCH_BYTES = 4 << 20;
+
     private final StoreManager stores;
 
-    /** The first compaction is running, and the others are preempted. */
+    /** The first compaction is running, and the others are preempted or later in its batch. */
     private final Deque<Compaction> started = new ArrayDeque<>();
 
     /** The IDs of the stores that are waiting for a full compaction. */
     private final Set<Long> fullTargets = new HashSet<>();
 
-    private @Nullable Compaction full;
+    private final Set<Compaction> full = new HashSet<>();
 
     Compactor(StoreManager stores) {
         this.stores = stores;
@@ -45,30 +50,30 @@ final class Compactor {
     }
 
     boolean isCompactingFully() {
-        return !fullTargets.isEmpty() || (full != null && started.contains(full));
+        return !fullTargets.isEmpty() || !full.isEmpty();
     }
 
-    /** Abandons the compactions of dropped or replaced stores, and starts another if one is due. */
+    /** Abandons the compactions of dropped or replaced stores, and starts others if they are due. */
     void plan(List<NamedStore> live) {
-        for (Compaction compaction : List.copyOf(started)) {
-            if (!compaction.appliesTo(live.stream().map(NamedStore::store).toList())) {
-                end(compaction);
-            }
-        }
+        Compaction.inapplicable(started, live.stream().map(NamedStore::store).toList())
+                .forEach(this::end);
         if (started.isEmpty() && !fullTargets.isEmpty()) {
             planFull(live);
         }
-        Compaction smallest = null;
+
         long limitBytes = started.isEmpty() ? Long.MAX_VALUE : started.element().inputBytes() / PREEMPTION_RATIO;
-        for (NamedStore named : live) {
-            Compaction due = plan(named, false);
-            if (due != null && due.inputBytes() < limitBytes) {
-                smallest = due;
-                limitBytes = due.inputBytes();
-            }
+        List<Compaction> due = live.stream()
+                .map(named -> plan(named, false))
+                .filter(Objects::nonNull)
+                .filter(compaction -> compaction.inputBytes() < limitBytes)
+                .sorted(Comparator.comparingLong(Compaction::inputBytes))
+                .toList();
+        int count = 0;
+        for (long bytes = 0; count < due.size() && bytes < BATCH_BYTES; count++) {
+            bytes += due.get(count).inputBytes();
         }
-        if (smallest != null) {
-            started.push(smallest);
+        while (count > 0) {
+            started.push(due.get(--count));
         }
     }
 
@@ -79,17 +84,28 @@ final class Compactor {
     }
 
     private void planFull(List<NamedStore> live) {
+        long bytes = 0;
         for (NamedStore named : live) {
-            full = fullTargets.remove(named.id()) ? plan(named, true) : null;
-            if (full != null) {
-                started.push(full);
+            Compaction compaction = fullTargets.remove(named.id()) ? plan(named, true) : null;
+            if (compaction != null) {
+                started.add(compaction);
+                full.add(compaction);
+                bytes += compaction.inputBytes();
+            }
+            if (bytes >= BATCH_BYTES) {
                 return;
             }
         }
         fullTargets.clear();
     }
 
+    /** Returns whether the current compaction is so small that the manifest can wait for it. */
+    boolean continuesBatch() {
+        return !started.isEmpty() && started.element().inputBytes() < BATCH_BYTES;
+    }
+
     void end(Compaction compaction) {
+        full.remove(compaction);
         started.remove(compaction);
         compaction.close();
     }

@@ -273,7 +273,7 @@ public final class StoreMaintenance implements AutoCloseable {
         return compactor.current() != null;
     }
 
-    /** Continues the current compaction for a short time, and returns whether it has installed new runs. */
+    /** Continues the current compaction for a short time, and returns whether to refresh the manifest and sweep. */
     public boolean compactStep() {
         Compaction compaction = compactor.current();
         try {
@@ -288,6 +288,9 @@ public final class StoreMaintenance implements AutoCloseable {
         if (compaction.isFinished()) {
             compactor.end(compaction);
             compactions.increment();
+            if (compactor.continuesBatch()) {
+                return false;
+            }
         }
         measureCheckpoint();
         planCompactions();

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunWriter;
@@ -62,9 +63,14 @@ public final class Compaction implements AutoCloseable {
      */
     public static @Nullable Compaction plan(
             SortedStore store, StoreSpace space, Collection<Compaction> running, boolean all) {
-        List<RunLayer> inputs = new CompactionPolicy(
-                        store, layer -> running.stream().anyMatch(other -> other.inputs.contains(layer)))
-                .choose(all);
+        List<Layer> layers = store.representation.stack().layers();
+        List<RunLayer> busy = new ArrayList<>();
+        for (Compaction other : running) {
+            if (layers.contains(other.oldest())) {
+                busy.addAll(other.inputs);
+            }
+        }
+        List<RunLayer> inputs = new CompactionPolicy(store, busy::contains).choose(all);
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
 
@@ -77,9 +83,13 @@ public final class Compaction implements AutoCloseable {
         return SortedStore.runsOf(inputs);
     }
 
-    /** Returns whether any of the stores still has the inputs. */
-    public boolean appliesTo(Collection<SortedStore> stores) {
-        return StoreTransitions.stacksOf(stores).stream().anyMatch(stack -> stack.indexOf(inputs, atBottom) >= 0);
+    /** Returns the compactions whose inputs none of the stores has any longer. */
+    public static List<Compaction> inapplicable(Collection<Compaction> compactions, Collection<SortedStore> stores) {
+        Set<LayerStack> stacks = StoreTransitions.stacksOf(stores);
+        return compactions.stream()
+                .filter(compaction ->
+                        stacks.stream().allMatch(stack -> stack.indexOf(compaction.inputs, compaction.atBottom) < 0))
+                .toList();
     }
 
     public boolean isFinished() {

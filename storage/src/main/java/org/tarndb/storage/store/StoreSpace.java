@@ -8,6 +8,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.run.RunWriter;
 import org.tarndb.storage.tree.Cursor;
@@ -20,6 +22,9 @@ import org.tarndb.storage.tree.KeyRange;
 public final class StoreSpace {
     /** Keeps everything on the heap. */
     public static final StoreSpace HEAP = new StoreSpace(null, () -> null, Long.MAX_VALUE);
+
+    /** The first and last key of every run stay on the heap, and are repeated in every manifest. */
+    public static final int MAX_KEY_BYTES = 16 << 10;
 
     static final int ENTRIES_BETWEEN_CHECKS = 256;
 
@@ -48,6 +53,17 @@ public final class StoreSpace {
         this.directory = directory;
         this.indexKey = indexKey;
         this.memtableBytes = memtableBytes;
+    }
+
+    /** Throws LIMIT_EXCEEDED if a new row key or index entry is too long for this space. */
+    public void checkKeyLength(int bytes, String table) {
+        if (bytes > MAX_KEY_BYTES && isOnDisk()) {
+            throw new TarnException(
+                            ErrorCode.LIMIT_EXCEEDED,
+                            "index row size " + bytes + " exceeds maximum " + MAX_KEY_BYTES + " for table \"" + table
+                                    + "\"")
+                    .withHint("Index a hash of the value, such as md5(value).");
+        }
     }
 
     public boolean isOnDisk() {

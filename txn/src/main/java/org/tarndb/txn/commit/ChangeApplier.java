@@ -241,7 +241,7 @@ public final class ChangeApplier {
         }
         SortedStore changed = changes.writeSet().changesOf(index.tableId());
         SortedStore loaded = IndexLoader.entries(
-                def.entries(index), table.rows(), changed, sorts, SortSpace.defaultBytes(), () -> {});
+                def.entries(index), table.rows(), changed, false, sorts, SortSpace.defaultBytes(), () -> {});
         return new IndexVersion(index.id(), loaded, BuildCursor.END);
     }
 

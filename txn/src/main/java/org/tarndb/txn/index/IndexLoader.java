@@ -47,6 +47,7 @@ public final class IndexLoader implements AutoCloseable {
     private long rowsRead;
     private long entriesRead;
     private boolean exhausted;
+    private boolean limitsKeys = true;
     private @Nullable Duplicate duplicate;
 
     private IndexLoader(
@@ -113,6 +114,7 @@ public final class IndexLoader implements AutoCloseable {
      *
      * @param changed the rows changed by the same transaction; such a row is skipped if an index expression fails for
      *     it
+     * @param limitsKeys whether to reject overlong keys; false when replaying a committed build
      * @param sortBytes the memory budget of the sort
      * @param cancellationCheck called periodically; throws to cancel
      * @throws TarnException SQLSTATE class 22 if an index expression fails for a row, DISK_FULL or IO_ERROR
@@ -121,12 +123,14 @@ public final class IndexLoader implements AutoCloseable {
             IndexEntries index,
             SortedStore rows,
             SortedStore changed,
+            boolean limitsKeys,
             SortSpace space,
             long sortBytes,
             Runnable cancellationCheck) {
         Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
         RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
         IndexLoader loader = new IndexLoader(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
+        loader.limitsKeys = limitsKeys;
         try (IndexLoader load = read(loader, cursor, rows.size(), gate)) {
             return load.build();
         } catch (UncomputableKeyException e) {
@@ -152,6 +156,9 @@ public final class IndexLoader implements AutoCloseable {
             lastRowKey = cursor.key();
             byte[] row = cursor.value();
             if (write(writer, cursor)) {
+                if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(cursor.key()) == null) {
+                    target.checkKeyLength(writer.length(), index.table().name().toString());
+                }
                 sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row) : null);
                 entriesRead++;
             }

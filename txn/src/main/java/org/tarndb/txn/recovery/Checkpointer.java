@@ -45,6 +45,9 @@ public final class Checkpointer implements MaintenanceScheduler {
 
     private static final long MEASURE_BYTES_PER_TABLE = 1 << 10;
 
+    /** With more layers, dumps and compactions get equal time. */
+    private static final int MAX_LAYERS_FOR_DUMP_PRIORITY = 8;
+
     private static final class Request {
         private final Runnable action;
         private final boolean awaitsCompaction;
@@ -85,6 +88,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private volatile boolean closed;
 
     private volatile boolean closing;
+    private volatile boolean dumpHasPriority;
     private volatile @Nullable TarnException lastError;
     /** The time before which failed background work is not repeated. */
     private volatile long retryNanos;
@@ -151,6 +155,7 @@ public final class Checkpointer implements MaintenanceScheduler {
                         + MEASURE_BYTES_PER_TABLE * version.catalog().tables().size()));
         StorageUsage usage = StorageUsage.of(maintenance.stores(), version);
         throttle.update(usage, threshold);
+        dumpHasPriority = usage.dumpDue() && usage.maxLayers() <= MAX_LAYERS_FOR_DUMP_PRIORITY;
         return usage;
     }
 
@@ -260,14 +265,27 @@ public final class Checkpointer implements MaintenanceScheduler {
             for (Request request; (request = requests.peek()) != null; requests.remove()) {
                 serve(request);
             }
+            long startNanos = env.clock().nanoTime();
             if (!closed && attempt(this::doDueWork) != null) {
                 attempt(maintenance::sweep); // Obsolete runs may be what fills the disk.
             }
+            compactFor(env.clock().nanoTime() - startNanos);
         } else if (maintenance.isCompacting()) {
-            pace();
-            attempt(this::compactStep);
+            continueCompaction();
         } else {
             env.waits().awaitUninterruptibly(wake);
+        }
+    }
+
+    /** Gives compactions their share of the thread, which frequent wake-ups and dumps would otherwise take entirely. */
+    private void compactFor(long nanos) {
+        long startNanos = env.clock().nanoTime();
+        while (maintenance.isCompacting()
+                && requests.isEmpty()
+                && !closed
+                && !dumpHasPriority
+                && env.clock().nanoTime() - startNanos <= nanos) {
+            continueCompaction();
         }
     }
 
@@ -312,6 +330,15 @@ public final class Checkpointer implements MaintenanceScheduler {
         maintenance.sweep();
         if (!maintenance.isCompactingFully()) {
             completeCompactionRequests(null);
+        }
+    }
+
+    private void continueCompaction() {
+        pace();
+        if (attempt(this::compactStep) != null) {
+            // Free the inputs of the batch's completed compactions, which may be what fills the disk.
+            attempt(maintenance::refreshManifest);
+            attempt(maintenance::sweep);
         }
     }
 

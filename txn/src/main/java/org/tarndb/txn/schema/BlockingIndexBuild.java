@@ -55,7 +55,7 @@ final class BlockingIndexBuild {
                 transaction.context().stores.space(index).privateHeapBytes()));
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
-                index, rows, own, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
+                index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
         Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
         if (def.unique() || def.shape().isComputed()) {
             SortedStore entries = withOwnRows(changed, def, loaded);

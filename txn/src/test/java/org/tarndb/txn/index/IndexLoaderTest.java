@@ -199,12 +199,12 @@ class IndexLoaderTest {
         Runnable check = () -> held[0] = Math.max(held[0], memory.transactionBytes());
         assertEquals(
                 20_000,
-                IndexLoader.entries(index, rows, SortedStore.empty(), space, 8 << 20, check)
+                IndexLoader.entries(index, rows, SortedStore.empty(), true, space, 8 << 20, check)
                         .size());
         assertEquals(8 << 20, held[0]);
         assertEquals(
                 20_000,
-                IndexLoader.entries(index, rows, SortedStore.empty(), space, 1L << 40, check)
+                IndexLoader.entries(index, rows, SortedStore.empty(), true, space, 1L << 40, check)
                         .size());
         assertEquals(20_000L << 10, held[0]);
         assertEquals(0, memory.transactionBytes());
@@ -224,7 +224,7 @@ class IndexLoaderTest {
         for (int cancelAt = 0; tree == null; cancelAt++) {
             checksLeft[0] = cancelAt;
             try {
-                tree = IndexLoader.entries(index, rows, SortedStore.empty(), space, 64 << 10, check);
+                tree = IndexLoader.entries(index, rows, SortedStore.empty(), true, space, 64 << 10, check);
             } catch (TarnException e) {
                 assertEquals(ErrorCode.QUERY_CANCELED, e.code());
                 assertTrue(cancelAt < 1_000);
@@ -241,6 +241,6 @@ class IndexLoaderTest {
         SortedStore rows = rows(new Random(2), 3_000, 1 << 30);
         assertEntries(
                 expected(index, rows),
-                IndexLoader.entries(index, rows, SortedStore.empty(), SortSpace.HEAP, 1, () -> {}));
+                IndexLoader.entries(index, rows, SortedStore.empty(), true, SortSpace.HEAP, 1, () -> {}));
     }
 }

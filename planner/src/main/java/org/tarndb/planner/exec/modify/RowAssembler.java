@@ -22,6 +22,9 @@ import org.tarndb.storage.type.TypeKind;
  * thread-safe.
  */
 public final class RowAssembler {
+    /** Writing a row takes several copies of it. */
+    private static final long MAX_ROW_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
     private final TableDef table;
     private final ColumnDef[] columns;
     private final String[] labels;
@@ -102,10 +105,18 @@ public final class RowAssembler {
         for (ColumnValue column : generated) {
             assign(column, ordinal -> values[ordinal], values, context);
         }
+        long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
                 throw notNull(i);
             }
+            bytes += values[i] instanceof String text
+                    ? text.length()
+                    : values[i] instanceof byte[] data ? data.length : 0;
+        }
+        if (bytes > MAX_ROW_BYTES) {
+            throw new TarnException(
+                    ErrorCode.LIMIT_EXCEEDED, "row is too big: size " + bytes + ", maximum size " + MAX_ROW_BYTES);
         }
         return table.layout().encode(values);
     }
