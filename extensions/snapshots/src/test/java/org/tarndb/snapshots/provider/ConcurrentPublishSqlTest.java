@@ -77,6 +77,7 @@ class ConcurrentPublishSqlTest {
             sql.run(
                     "CREATE TABLE t (id INT PRIMARY KEY)",
                     "CREATE PUBLICATION p FOR TABLE t TO '" + directory.resolve("published") + "'");
+            sql.awaitPublished(0);
             try (SqlClient fork = new SqlClient("jdbc:tarn:mem:;template=publishing_template")) {
                 String query = "SELECT publication_name FROM information_schema.tarn_publications";
                 assertEquals(List.of(), fork.query(query));
