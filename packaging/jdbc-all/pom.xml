@@ -77,8 +77,11 @@
               <!-- LZ4 loads its implementations by name. Tarn does not use the native libraries. -->
               <artifact>at.yawk.lz4:*</artifact>
               <includes>
-                <include>**/*.class</include>
+                <include>**</include>
               </includes>
+              <excludes>
+                <exclude>**/liblz4-java.*</exclude>
+              </excludes>
             </filter>
             <filter>
               <!-- Do not register Calcite's own JDBC drivers. -->
