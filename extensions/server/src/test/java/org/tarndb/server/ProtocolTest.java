@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -329,6 +330,10 @@ class ProtocolTest {
     }
 
     @Test
+    @DisabledIfSystemProperty(
+            named = "tarn.test.interop",
+            matches = "true",
+            disabledReason = "PostgreSQL does not reliably cancel a statement that is sending stored rows")
     void rollsBackStatementThatIsCanceledWhileItReturnsRows() throws IOException {
         client.run("INSERT INTO t SELECT n FROM generate_series(1, 3000) n RETURNING repeat('x', 10000)")
                 .send('S')
