@@ -20,7 +20,7 @@ public record JournalOptions(SyncPolicy policy, long segmentBytes) {
      * leftover segment would trigger the next checkpoint immediately.
      */
     static long segmentBytes(long checkpointBytes) {
-        return Math.max(MIN_SEGMENT_BYTES, Math.min(DEFAULT_SEGMENT_BYTES, checkpointBytes / 8));
+        return Math.max(MIN_SEGMENT_BYTES, Math.min(DEFAULT_SEGMENT_BYTES, checkpointBytes / 4));
     }
 
     public static JournalOptions of(SyncPolicy policy) {

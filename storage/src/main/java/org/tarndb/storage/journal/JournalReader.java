@@ -239,9 +239,9 @@ public final class JournalReader implements AutoCloseable {
 
     private void finish(SegmentReader last) {
         watermark.requireReached(finished.get(finished.size() - 1), Math.max(lastCsn, afterCsn));
-        long tornBytes = last.size() - offset;
-        Optional<TornTail> torn =
-                tornBytes > 0 ? Optional.of(new TornTail(last.name().path(), offset, tornBytes)) : Optional.empty();
+        Optional<TornTail> torn = last.isUnusedFrom(offset)
+                ? Optional.empty()
+                : Optional.of(new TornTail(last.name().path(), offset, last.size() - offset));
         end = new JournalEnd(
                 Math.max(lastCsn, afterCsn), finished, last.header().salt(), forcedTo, torn);
         segment = null;

@@ -59,6 +59,17 @@ final class SegmentReader implements AutoCloseable {
         return size;
     }
 
+    /** Returns whether the file contains only zeros from the offset onward, as preallocated space does. */
+    boolean isUnusedFrom(long offset) {
+        for (long position = offset; position < size; position++) {
+            int index = load(position, 1);
+            if (index < 0 || window[index] != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns the frame at the offset, or null if no valid frame starts there. */
     @Nullable
     Frame frameAt(long offset) {

@@ -14,6 +14,14 @@ final class SegmentWriter implements AutoCloseable {
     /** The buffer size that triggers a write, which bounds memory use for large batches and records. */
     private static final int WRITE_BYTES = 1 << 20;
 
+    /** Forces of less data are dominated by the update of the file size. */
+    private static final int SMALL_FORCE_BYTES = 8 << 10;
+
+    /** The number of consecutive small forces after which more of them are likely to follow. */
+    private static final int FORCES_BEFORE_PREALLOCATION = 64;
+
+    private static final int MAX_PREALLOCATED_BYTES = 128 << 10;
+
     private final SegmentName name;
     private final SegmentHeader header;
     private final FileHandle file;
@@ -31,6 +39,10 @@ final class SegmentWriter implements AutoCloseable {
     /** Whether a failed write may have left bytes beyond {@code writtenOffset}. */
     private boolean writeFailed;
 
+    /** The end of the zeros that were written ahead of the frames, or 0. */
+    private long allocatedOffset;
+
+    private long smallForces;
     private boolean forceFailed;
     private long lastCsn;
     private long reportedCsn;
@@ -97,10 +109,28 @@ final class SegmentWriter implements AutoCloseable {
     /** Makes all written frames durable. */
     void force() {
         if (forcedOffset < writtenOffset) {
+            smallForces = writtenOffset - forcedOffset < SMALL_FORCE_BYTES ? smallForces + 1 : 0;
+            if (smallForces >= FORCES_BEFORE_PREALLOCATION && writtenOffset >= allocatedOffset) {
+                preallocate();
+            }
             forceFailed = true;
             file.force();
             forceFailed = false;
             forcedOffset = writtenOffset;
+        }
+    }
+
+    /** Extends the file with zeros, so that the next forces need not write the file's metadata. */
+    private void preallocate() {
+        byte[] zeros = new byte[(int) Math.min(MAX_PREALLOCATED_BYTES, writtenOffset / 2)];
+        allocatedOffset = writtenOffset + zeros.length;
+        try {
+            file.write(writtenOffset, zeros, 0, zeros.length);
+        } catch (TarnException e) {
+            // The frames are already written, so a full disk is no reason to reject them.
+            if (!e.code().isFileResourceShortage()) {
+                throw e;
+            }
         }
     }
 
@@ -139,8 +169,12 @@ final class SegmentWriter implements AutoCloseable {
      * write.
      */
     void writeCloseMarker() {
+        smallForces = 0;
         write();
         force();
+        if (allocatedOffset > writtenOffset) {
+            file.truncate(writtenOffset);
+        }
         addFrame(lastCsn, JournalLayout.FLAG_CLOSED, new byte[0]);
         write();
         force();

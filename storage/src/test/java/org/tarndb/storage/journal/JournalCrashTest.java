@@ -163,6 +163,36 @@ class JournalCrashTest {
         }
     }
 
+    /** Small commits overwrite preallocated zeros, which recovery must not report as an incomplete write. */
+    @Test
+    void recoversFromCrashInPreallocatedSpace() throws InterruptedException {
+        int preallocated = 0;
+        for (int crashPoint = 180; crashPoint < 420; crashPoint++) {
+            SimulatedFileSystem files = JournalFixture.newFiles();
+            JournalFixture fixture = JournalFixture.open(files, 0, new JournalOptions(SyncPolicy.SYNC, 9000), 1);
+            files.cutPowerAt(crashPoint + files.changes());
+            Model model = new Model();
+            for (long csn = 1; model.durableCsn == csn - 1; csn++) {
+                byte[] record = JournalFixture.bytes(new Random(csn), 40);
+                model.appended.put(csn, record);
+                fixture.journal.appendDeferred(csn, JournalRecord.of(record), Durability.DEFAULT);
+                fixture.journal.flush();
+                fixture.listener.awaitDurable(csn);
+                model.recordOutcomes(fixture.listener);
+            }
+            fixture.journal.close();
+            SimulatedFileSystem disk = files.crash(crashPoint);
+            JournalEnd end = JournalFixture.read(disk, 0).end();
+            JournalEnd.SegmentInfo last = end.segments().get(end.segments().size() - 1);
+            if (end.tornTail().isEmpty()
+                    && disk.status(last.name().path()).orElseThrow().sizeBytes() > last.sizeBytes() + 1000) {
+                preallocated++;
+            }
+            recoverTwice(files, model, crashPoint, "crash point " + crashPoint);
+        }
+        assertTrue(preallocated > 50, preallocated + " crashes left preallocated space");
+    }
+
     private static void appendAtRandom(JournalFixture fixture, Model model, Random random) throws InterruptedException {
         long csn = fixture.recovered.end().lastCsn() + 1;
         int batches = random.nextInt(5);
