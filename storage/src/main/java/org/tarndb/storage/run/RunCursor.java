@@ -115,6 +115,11 @@ public final class RunCursor implements Cursor<byte[]> {
                 && (number == runs.size()
                         || Arrays.compareUnsigned(runs.get(number).firstKey(), target) > 0)) {
             number--;
+        } else if (!descending
+                && !range.fromInclusive()
+                && number < runs.size()
+                && Arrays.equals(runs.get(number).lastKey(), range.from())) {
+            number++;
         }
         enterRun(number, target);
     }
@@ -152,7 +157,9 @@ public final class RunCursor implements Cursor<byte[]> {
 
     private boolean isPastRange(Run run) {
         byte[] end = descending ? range.from() : range.to();
-        return end != null && step() * Arrays.compareUnsigned(descending ? run.lastKey() : run.firstKey(), end) > 0;
+        int order =
+                end == null ? -1 : step() * Arrays.compareUnsigned(descending ? run.lastKey() : run.firstKey(), end);
+        return order > 0 || (order == 0 && !(descending ? range.fromInclusive() : range.toInclusive()));
     }
 
     private void enterPartition(Block parent, int number, byte @Nullable [] target) {

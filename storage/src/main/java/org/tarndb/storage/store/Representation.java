@@ -2,6 +2,7 @@ package org.tarndb.storage.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
@@ -52,6 +53,17 @@ record Representation(Memtable memtable, LayerStack stack) {
             }
         }
         return new MergeCursor(inputs, descending, stack.skippedTombstones);
+    }
+
+    Cursor<byte[]> uncachedCursor(KeyRange range) {
+        if (!stack.layered) {
+            return memtable.cursor(range, false);
+        }
+        List<Cursor<byte[]>> inputs = new ArrayList<>();
+        for (Layer layer : layers()) {
+            inputs.add(layer instanceof RunLayer runs ? runs.uncachedCursor(range) : layer.cursor(range, false));
+        }
+        return new MergeCursor(inputs, false, new AtomicLong());
     }
 
     /** Returns the same content with the memtable moved into a new stack. */

@@ -32,10 +32,11 @@ final class RunLayer implements Layer {
     }
 
     private @Nullable Run runFor(byte[] key) {
-        int number = Run.countBefore(runs, key);
-        return number < runs.size() && Arrays.compareUnsigned(runs.get(number).firstKey(), key) <= 0
-                ? runs.get(number)
-                : null;
+        if (Arrays.compareUnsigned(key, lastKey()) > 0) {
+            return null; // The usual case for an insert.
+        }
+        Run run = runs.get(Run.countBefore(runs, key));
+        return Arrays.compareUnsigned(run.firstKey(), key) <= 0 ? run : null;
     }
 
     @Override

@@ -63,6 +63,11 @@ public final class SortedStore {
         return representation.cursor(range, descending, null);
     }
 
+    /** Returns an ascending cursor that bypasses the block cache, for a long scan that is not repeated. */
+    public Cursor<byte[]> uncachedCursor(KeyRange range) {
+        return representation.uncachedCursor(range);
+    }
+
     /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */
     public Cursor<byte[]> lookup(byte[] indexKey) {
         return representation.cursor(KeyRange.prefix(indexKey), false, indexKey);

@@ -1,9 +1,7 @@
 package org.tarndb.storage.store;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -137,15 +135,8 @@ public final class StoreSpace {
 
     /** Returns a copy of a store that lies entirely in this space. Verifies the checksums of the blocks that it reads. */
     public SortedStore copy(SortedStore store, Runnable cancellationCheck) {
-        List<Cursor<byte[]>> inputs = new ArrayList<>();
-        for (Layer layer : store.representation.layers()) {
-            inputs.add(
-                    layer instanceof RunLayer runs
-                            ? runs.uncachedCursor(KeyRange.all())
-                            : layer.cursor(KeyRange.all(), false));
-        }
         try (StoreLoader loader = new StoreLoader(this, isOnDisk() ? 0 : Long.MAX_VALUE)) {
-            for (Cursor<byte[]> cursor = new MergeCursor(inputs, false, new AtomicLong()); cursor.next(); ) {
+            for (Cursor<byte[]> cursor = store.uncachedCursor(KeyRange.all()); cursor.next(); ) {
                 loader.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), cursor.value());
                 if (loader.size() % ENTRIES_BETWEEN_CHECKS == 0) {
                     cancellationCheck.run();

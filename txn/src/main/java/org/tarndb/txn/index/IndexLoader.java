@@ -127,7 +127,7 @@ public final class IndexLoader implements AutoCloseable {
             SortSpace space,
             long sortBytes,
             Runnable cancellationCheck) {
-        Cursor<byte[]> cursor = rows.cursor(KeyRange.all());
+        Cursor<byte[]> cursor = rows.uncachedCursor(KeyRange.all());
         RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
         IndexLoader loader = new IndexLoader(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
         loader.limitsKeys = limitsKeys;

@@ -55,7 +55,7 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
 
     /** Returns the rows after the build cursor, which must not be at the end. */
     Cursor<byte[]> remainingRows() {
-        return rows().cursor(new KeyRange(index.cursor().key(), false, null, true));
+        return rows().uncachedCursor(new KeyRange(index.cursor().key(), false, null, true));
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */
