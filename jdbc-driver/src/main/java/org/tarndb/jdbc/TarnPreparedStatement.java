@@ -24,8 +24,10 @@ import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Calendar;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JavaValues;
 import org.tarndb.jdbc.convert.JdbcTypes;
@@ -40,6 +42,9 @@ import org.tarndb.storage.type.SqlType;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
+    /** The SQLSTATE classes of rollbacks, lock timeouts and cancellations, after which a batch must not continue. */
+    private static final Set<String> FINAL_ERROR_CLASSES = Set.of("40", "55", "57");
+
     private final PreparedSql prepared;
     private final List<Parameters> batch = new ArrayList<>();
 
@@ -183,6 +188,11 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
+                // The first entry runs alone, which brings the plan up to date.
+                if (i == 1 && tryCombined(parameterSets.subList(1, counts.length))) {
+                    Arrays.fill(counts, 1, counts.length, 1);
+                    break;
+                }
                 executePrepared(prepared, parameterSets.get(i));
                 counts[i] = getLargeUpdateCount();
             } catch (SQLException e) {
@@ -190,6 +200,23 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
             }
         }
         return counts;
+    }
+
+    /** Executes entries as one statement. Returns false, having changed nothing, if they must run separately. */
+    private boolean tryCombined(List<Parameters> entries) throws SQLException {
+        Parameters combined = prepared.combine(entries);
+        if (combined == null) {
+            return false;
+        }
+        try {
+            executePrepared(prepared, combined);
+            return true;
+        } catch (SQLException e) {
+            if (FINAL_ERROR_CLASSES.contains(e.getSQLState().substring(0, 2))) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Returns the result columns, or null if the statement is not a query. */

@@ -1,6 +1,7 @@
 package org.tarndb.planner.api;
 
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
@@ -9,9 +10,31 @@ public final class Parameters {
     private final @Nullable Object[] values;
     private final @Nullable SqlType[] types;
 
+    private List<Parameters> batch = List.of();
+
     public Parameters(int count) {
         this.values = new @Nullable Object[count];
         this.types = new @Nullable SqlType[count];
+    }
+
+    /** Returns parameters that stand for a non-empty batch and hold the values of its first entry. */
+    public static Parameters ofBatch(List<Parameters> batch) {
+        Parameters combined = batch.get(0).copy();
+        combined.batch = batch;
+        return combined;
+    }
+
+    public boolean isBatch() {
+        return !batch.isEmpty();
+    }
+
+    /** Runs an action once for each entry of the batch, while this object holds that entry's values. */
+    public void forEachEntry(Runnable action) {
+        for (Parameters entry : batch) {
+            System.arraycopy(entry.values, 0, values, 0, values.length);
+            System.arraycopy(entry.types, 0, types, 0, types.length);
+            action.run();
+        }
     }
 
     public int count() {

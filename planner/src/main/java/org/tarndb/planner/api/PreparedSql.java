@@ -35,6 +35,14 @@ public interface PreparedSql {
         return null;
     }
 
+    /**
+     * Returns parameters with which one execution does the work of a batch, or null if the outcome could differ. Each
+     * entry then inserts exactly one row. If that execution fails, it has no effect and does not identify the entry.
+     */
+    default @Nullable Parameters combine(List<Parameters> batch) {
+        return null;
+    }
+
     /** A column of the table that a statement modifies. */
     record TargetColumn(
             String name, boolean primaryKey, @Nullable String defaultSql) {}

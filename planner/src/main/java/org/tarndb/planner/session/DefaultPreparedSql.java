@@ -18,6 +18,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.prepare.ParameterTyping;
@@ -219,6 +220,15 @@ final class DefaultPreparedSql implements PreparedSql {
         return returned.stream()
                 .map(column -> qualifier + "." + quote(column.name()))
                 .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
+    }
+
+    @Override
+    public @Nullable Parameters combine(List<Parameters> batch) {
+        return planned.plan() instanceof TableModify modify
+                        && modify.insertsIndependentRow()
+                        && batch.stream().allMatch(this::accepts)
+                ? Parameters.ofBatch(batch)
+                : null;
     }
 
     private static String quote(String name) {

@@ -26,8 +26,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /** The throughput of Hibernate on in-memory Tarn and H2 databases, with default settings. */
 @State(Scope.Benchmark)
 @Fork(value = 1, jvmArgsAppend = "-Dorg.jboss.logging.provider=slf4j")
-@Warmup(iterations = 8, time = 2)
-@Measurement(iterations = 4, time = 2)
+@Warmup(iterations = 12, time = 2)
+@Measurement(iterations = 6, time = 2)
 public class HibernateBenchmark {
     @Param({"tarn", "h2"})
     public String engine = "tarn";

@@ -11,7 +11,9 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
@@ -35,6 +37,8 @@ public record TableModify(
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
         implements DmlPlan {
+    private static final Object[] NO_COLUMNS = {};
+
     /** The kind of statement. */
     public enum Operation {
         INSERT,
@@ -66,11 +70,28 @@ public record TableModify(
         return operation == Operation.INSERT && onConflict == null && (operators != null || actions.size() != 1);
     }
 
+    /** Returns whether the statement inserts one row, depends on no other row of the table and has no other effect. */
+    public boolean insertsIndependentRow() {
+        TableDef table = target.table();
+        return operators == null
+                && onConflict == null
+                && returning.isEmpty()
+                && actions.size() == 1
+                && actions.get(0).values().stream()
+                        .noneMatch(column -> Exprs.isVolatile(column.value().source()))
+                && table.foreignKeys().stream().noneMatch(key -> key.referencedTableId() == table.id());
+    }
+
     @Override
     public Result run(StatementScope scope, StatementContext context) {
         if (operators == null) {
             TableWriter writer = new TableWriter(this, scope, context);
-            writer.process(new Object[0]);
+            if (context.parameters().isBatch()) {
+                scope.rows().beginBulkInsert(target.table());
+                context.parameters().forEachEntry(() -> writer.process(NO_COLUMNS));
+            } else {
+                writer.process(NO_COLUMNS);
+            }
             return writer.result();
         }
         return write(operators, context.execution(scope));

@@ -158,8 +158,8 @@ public final class TableWriter {
     }
 
     private @Nullable Object[] assign(Action action, @Nullable Object[] values) {
-        for (ColumnValue value : action.values()) {
-            plan.target().assign(value, current, values, context);
+        for (int i = 0; i < action.values().size(); i++) {
+            plan.target().assign(action.values().get(i), current, values, context);
         }
         return values;
     }

@@ -59,7 +59,7 @@ final class ScanOperator implements Operator {
         if (filter != null && Filter.runsRowByRow(filter, context)) {
             this.blockRows = 1;
             this.growth = 1;
-        } else if (context.view().tracksReads() && context.rowGoal() < FIRST_BLOCK) {
+        } else if ((filter == null || context.view().tracksReads()) && context.rowGoal() < FIRST_BLOCK) {
             this.blockRows = Math.max(1, (int) context.rowGoal());
             this.growth = 2;
         } else {

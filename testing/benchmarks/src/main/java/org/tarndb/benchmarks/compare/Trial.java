@@ -103,11 +103,11 @@ final class Trial {
         return total * 1000.0 / millisSince(start);
     }
 
-    /** Repeats a query for a share of the trial's duration, and reports the fastest execution. */
-    Measurement measureQuery(String workload, Connection connection, String sql, double share) throws SQLException {
+    /** Repeats a query for a multiple of the trial's duration, and reports the fastest execution. */
+    Measurement measureQuery(String workload, Connection connection, String sql, double multiple) throws SQLException {
         long start = System.nanoTime();
         Measurement best = executeOnce(workload, connection, sql);
-        for (int i = 1; millisSince(start) < (i < 3 ? millis : millis * share); i++) {
+        for (int i = 1; millisSince(start) < (i < 3 ? millis : millis * multiple); i++) {
             Measurement next = executeOnce(workload, connection, sql);
             best = next.value() < best.value() ? next : best;
         }

@@ -173,9 +173,9 @@ final class Workloads {
                 "Scan and aggregate, " + setting,
                 connection,
                 "SELECT count(*), sum(amount), max(amount) FROM item WHERE category < 50",
-                1);
+                2);
         trial.measureQuery(
-                "Top 100, " + setting, connection, "SELECT * FROM item ORDER BY amount DESC, id LIMIT 100", 1);
+                "Top 100, " + setting, connection, "SELECT * FROM item ORDER BY amount DESC, id LIMIT 100", 2);
     }
 
     private void pointReads(String setting) throws SQLException, InterruptedException, ExecutionException {

@@ -1,0 +1,80 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a batch has the same outcome as executing its entries one by one until the first error. */
+class BatchInsertTest {
+    private static final int ENTRIES = 5;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "a int PRIMARY KEY, b int",
+                "a int, b int UNIQUE",
+                "a int UNIQUE, b int NOT NULL CHECK (b > 1)",
+                "a int PRIMARY KEY, b int REFERENCES parent",
+                "a int PRIMARY KEY, b int REFERENCES t",
+                "a int PRIMARY KEY, b int, c serial",
+                "a int, b int, c int GENERATED ALWAYS AS (a / b) STORED"
+            })
+    void matchesSeparateExecutions(String columns) throws SQLException {
+        assertEquals(outcomes(columns, false), outcomes(columns, true));
+    }
+
+    private static List<String> outcomes(String columns, boolean batched) throws SQLException {
+        List<String> outcomes = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE parent (id int PRIMARY KEY)");
+            statement.execute("INSERT INTO parent SELECT generate_series(1, 9)");
+            statement.execute("CREATE TABLE t (" + columns + ")");
+            PreparedStatement insert = connection.prepareStatement("INSERT INTO t (a, b) VALUES (? + 1, ?)");
+            for (int seed = 0; seed < 200; seed++) {
+                connection.setAutoCommit(seed % 2 == 0);
+                outcomes.add(run(insert, new Random(seed), batched));
+                try (ResultSet rows = statement.executeQuery("SELECT t::text FROM t ORDER BY 1")) {
+                    while (rows.next()) {
+                        outcomes.add(rows.getString(1));
+                    }
+                }
+                statement.execute("DELETE FROM t");
+            }
+        }
+        return outcomes;
+    }
+
+    /** Returns the update counts, followed by the SQLSTATE if an entry fails. */
+    private static String run(PreparedStatement insert, Random random, boolean batched) {
+        List<Integer> counts = new ArrayList<>();
+        try {
+            for (int i = 0; i < ENTRIES; i++) {
+                insert.setInt(1, random.nextInt(11));
+                insert.setString(2, random.nextInt(3) == 0 ? Integer.toHexString(random.nextInt(11)) : null);
+                if (batched) {
+                    insert.addBatch();
+                } else {
+                    counts.add(insert.executeUpdate());
+                }
+            }
+            return batched ? Arrays.toString(insert.executeBatch()) : counts.toString();
+        } catch (BatchUpdateException e) {
+            return Arrays.toString(e.getUpdateCounts()) + e.getSQLState();
+        } catch (SQLException e) {
+            return counts + e.getSQLState();
+        }
+    }
+}
