@@ -340,7 +340,7 @@ final class QueryProcessor {
             remote.execute(portal, last);
             return;
         }
-        // The client can still fail a COPY after its last row, so the statement must not commit by itself.
+        // Defer the commit until CopyDone arrives, because the client can send CopyFail even after the last row.
         new CopyTransfer(in, out, format).run(remote, () -> remote.execute(portal, false));
     }
 

@@ -55,48 +55,52 @@ import org.tarndb.storage.type.TypeKind;
  * conversion is not allowed or text is malformed, and 22003 if a number is out of range.
  */
 public final class ColumnReader {
-    private static final Map<Class<?>, Conversion> CONVERSIONS = Map.ofEntries(
-            Map.entry(Boolean.class, ColumnReader::readBoolean),
-            Map.entry(Byte.class, (reader, rows, column) -> toByte(reader.readLong(rows, column))),
-            Map.entry(Short.class, (reader, rows, column) -> toShort(reader.readLong(rows, column))),
-            Map.entry(Integer.class, (reader, rows, column) -> toInt(reader.readLong(rows, column))),
-            Map.entry(Long.class, ColumnReader::readLong),
-            Map.entry(Float.class, (reader, rows, column) -> toFloat(reader.readDouble(rows, column))),
-            Map.entry(Double.class, ColumnReader::readDouble),
-            Map.entry(BigDecimal.class, ColumnReader::readDecimal),
-            Map.entry(
-                    BigInteger.class,
-                    (reader, rows, column) -> reader.readDecimal(rows, column).toBigInteger()),
-            Map.entry(String.class, ColumnReader::readString),
-            Map.entry(byte[].class, ColumnReader::readBytes),
-            Map.entry(UUID.class, ColumnReader::readUuid),
-            Map.entry(Duration.class, ColumnReader::readDuration),
-            Map.entry(Period.class, ColumnReader::readPeriod),
-            Map.entry(LocalDate.class, ColumnReader::readDate),
-            Map.entry(LocalTime.class, ColumnReader::readTime),
-            Map.entry(OffsetTime.class, ColumnReader::readOffsetTime),
-            Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
-            Map.entry(OffsetDateTime.class, ColumnReader::readOffsetDateTime),
-            Map.entry(
-                    ZonedDateTime.class,
-                    (reader, rows, column) ->
-                            reader.readOffsetDateTime(rows, column).toZonedDateTime()),
-            Map.entry(
-                    Instant.class,
-                    (reader, rows, column) ->
-                            reader.readOffsetDateTime(rows, column).toInstant()),
-            Map.entry(Date.class, (reader, rows, column) -> reader.readSqlDate(rows, column, null)),
-            Map.entry(Time.class, (reader, rows, column) -> reader.readSqlTime(rows, column, null)),
-            Map.entry(Timestamp.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
-            Map.entry(java.util.Date.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
-            Map.entry(Calendar.class, ColumnReader::readCalendar),
-            Map.entry(Clob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
-            Map.entry(NClob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
-            Map.entry(Blob.class, (reader, rows, column) -> new BinaryLob(reader.readBytes(rows, column))),
-            Map.entry(Reader.class, (reader, rows, column) -> new StringReader(reader.readString(rows, column))),
-            Map.entry(
-                    InputStream.class,
-                    (reader, rows, column) -> new ByteArrayInputStream(reader.readBytes(rows, column))));
+    /** A holder that defers linking the conversions until {@link #readAs} needs them. */
+    private static final class Conversions {
+        static final Map<Class<?>, Conversion> BY_CLASS = Map.ofEntries(
+                Map.entry(Boolean.class, ColumnReader::readBoolean),
+                Map.entry(Byte.class, (reader, rows, column) -> toByte(reader.readLong(rows, column))),
+                Map.entry(Short.class, (reader, rows, column) -> toShort(reader.readLong(rows, column))),
+                Map.entry(Integer.class, (reader, rows, column) -> toInt(reader.readLong(rows, column))),
+                Map.entry(Long.class, ColumnReader::readLong),
+                Map.entry(Float.class, (reader, rows, column) -> toFloat(reader.readDouble(rows, column))),
+                Map.entry(Double.class, ColumnReader::readDouble),
+                Map.entry(BigDecimal.class, ColumnReader::readDecimal),
+                Map.entry(
+                        BigInteger.class,
+                        (reader, rows, column) ->
+                                reader.readDecimal(rows, column).toBigInteger()),
+                Map.entry(String.class, ColumnReader::readString),
+                Map.entry(byte[].class, ColumnReader::readBytes),
+                Map.entry(UUID.class, ColumnReader::readUuid),
+                Map.entry(Duration.class, ColumnReader::readDuration),
+                Map.entry(Period.class, ColumnReader::readPeriod),
+                Map.entry(LocalDate.class, ColumnReader::readDate),
+                Map.entry(LocalTime.class, ColumnReader::readTime),
+                Map.entry(OffsetTime.class, ColumnReader::readOffsetTime),
+                Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
+                Map.entry(OffsetDateTime.class, ColumnReader::readOffsetDateTime),
+                Map.entry(
+                        ZonedDateTime.class,
+                        (reader, rows, column) ->
+                                reader.readOffsetDateTime(rows, column).toZonedDateTime()),
+                Map.entry(
+                        Instant.class,
+                        (reader, rows, column) ->
+                                reader.readOffsetDateTime(rows, column).toInstant()),
+                Map.entry(Date.class, (reader, rows, column) -> reader.readSqlDate(rows, column, null)),
+                Map.entry(Time.class, (reader, rows, column) -> reader.readSqlTime(rows, column, null)),
+                Map.entry(Timestamp.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
+                Map.entry(java.util.Date.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
+                Map.entry(Calendar.class, ColumnReader::readCalendar),
+                Map.entry(Clob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
+                Map.entry(NClob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
+                Map.entry(Blob.class, (reader, rows, column) -> new BinaryLob(reader.readBytes(rows, column))),
+                Map.entry(Reader.class, (reader, rows, column) -> new StringReader(reader.readString(rows, column))),
+                Map.entry(
+                        InputStream.class,
+                        (reader, rows, column) -> new ByteArrayInputStream(reader.readBytes(rows, column))));
+    }
 
     private static final DateTimeFormatter LOCAL_TIMESTAMP = new DateTimeFormatterBuilder()
             .append(DateTimeFormatter.ISO_LOCAL_DATE)
@@ -348,7 +352,7 @@ public final class ColumnReader {
         }
         Object value = kind == TypeKind.ARRAY && targetClass.isArray()
                 ? readArray(rows, column).toJavaArray(targetClass.getComponentType(), 1, Integer.MAX_VALUE)
-                : CONVERSIONS
+                : Conversions.BY_CLASS
                         .getOrDefault(targetClass, ColumnReader::readObject)
                         .read(this, rows, column);
         if (!targetClass.isInstance(value)) {

@@ -1,7 +1,10 @@
 package org.tarndb.planner.calcite;
 
+import java.util.List;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.logical.LogicalValues;
+import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.Cancellation;
@@ -12,9 +15,8 @@ import org.tarndb.storage.error.Cancellation;
  */
 public final class CalciteLoader {
     static {
-        RelNode rel = LogicalValues.createOneRow(Rels.newCluster());
-        LogicalRules.apply(rel, Cancellation.never());
-        rel.getCluster().getMetadataQuery();
+        RelNode row = OperatorRel.leaf(Rels.newCluster(), ValuesScan.of(List.of(List.of()), List.of()), List.of());
+        LogicalRules.apply(Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE)), Cancellation.never());
     }
 
     private CalciteLoader() {}

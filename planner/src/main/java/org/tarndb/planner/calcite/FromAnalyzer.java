@@ -87,7 +87,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 version == null ? current : new NameResolver(version.view().catalog(), current.path());
         TableName name = names.resolve(node.name());
         environment.context().references().add(node, name);
-        VirtualTable system = compilation.sources().systemViews().find(name);
+        VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
             return FromItem.of(
                     systemView(version == null ? system : system.asOf(version), name),

@@ -1,8 +1,13 @@
 package org.tarndb.planner.calcite;
 
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.system.InformationSchema;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -12,4 +17,13 @@ import org.tarndb.txn.view.ReadView;
  * @param versions the resolver for AS OF clauses and table snapshots
  * @param access the access paths that the optimizer may use
  */
-public record PlanContext(ReadView view, VersionResolver versions, InformationSchema systemViews, AccessPaths access) {}
+public record PlanContext(
+        ReadView view, VersionResolver versions, Supplier<InformationSchema> systemViews, AccessPaths access) {
+    /** Returns a system view, or null. Names in other schemas do not cause the views to be created. */
+    @Nullable
+    VirtualTable findSystemView(TableName name) {
+        boolean system =
+                name.schema().equals(Catalog.PG_CATALOG) || name.schema().equals(Catalog.INFORMATION_SCHEMA);
+        return system ? systemViews.get().find(name) : null;
+    }
+}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
@@ -14,6 +15,7 @@ import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * All functions and operators, by name. Thread-safe.
@@ -24,6 +26,7 @@ import org.tarndb.storage.type.SqlType;
 public final class FunctionRegistry {
     static final List<FunctionLibrary> LIBRARIES = List.of(
             new CoreOperators(),
+            new AggregateFunctions(),
             new SystemFunctions(),
             new ClusterFunctions(),
             new ConnectionFunctions(),
@@ -38,7 +41,6 @@ public final class FunctionRegistry {
             new JsonFunctions(),
             new EnumFunctions(),
             new SeriesFunctions(),
-            new AggregateFunctions(),
             new ObjectFunctions(),
             new PrivilegeFunctions(),
             new AdvisoryLockFunctions());
@@ -46,6 +48,9 @@ public final class FunctionRegistry {
     private static final List<Index> BUILT_IN =
             LIBRARIES.stream().map(Index::new).toList();
     private static final Index APPLICATION = new Index(new ApplicationFunctions());
+
+    /** The resolved calls by name and argument types. {@link #isCacheable} bounds their number. */
+    private static final Map<List<Object>, ResolvedCall> RESOLVED = new ConcurrentHashMap<>();
 
     private FunctionRegistry() {}
 
@@ -57,6 +62,33 @@ public final class FunctionRegistry {
      *     determined
      */
     public static ResolvedCall resolve(String name, List<SqlType> argumentTypes) {
+        if (!isCacheable(argumentTypes)) {
+            return search(name, argumentTypes);
+        }
+        List<Object> key = List.of(name, List.copyOf(argumentTypes));
+        ResolvedCall call = RESOLVED.get(key);
+        if (call == null) {
+            call = search(name, argumentTypes);
+            RESOLVED.put(key, call);
+        }
+        return call;
+    }
+
+    /** Returns whether there are at most two arguments, all of built-in scalar types without modifiers. */
+    private static boolean isCacheable(List<SqlType> types) {
+        for (SqlType type : types) {
+            TypeKind kind = type.kind();
+            if (kind == TypeKind.ENUM
+                    || kind == TypeKind.ARRAY
+                    || kind == TypeKind.ROW
+                    || !type.equals(type.unconstrained())) {
+                return false;
+            }
+        }
+        return types.size() <= 2;
+    }
+
+    private static ResolvedCall search(String name, List<SqlType> argumentTypes) {
         OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
         List<FunctionDefinition> overloads = new ArrayList<>();
         for (Index index : BUILT_IN) {
@@ -115,13 +147,23 @@ public final class FunctionRegistry {
 
     /** Returns whether a name has an overload of the specified kind. */
     public static boolean hasKind(String name, FunctionDefinition.Kind kind) {
-        // The first library that has the name declares all of its kinds, so later libraries need not be loaded.
-        return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
-                .map(index -> index.find(name))
-                .filter(overloads -> !overloads.isEmpty())
-                .limit(1)
-                .flatMap(List::stream)
-                .anyMatch(overload -> overload.kind() == kind);
+        for (FunctionDefinition overload : firstOverloads(name)) {
+            if (overload.kind() == kind) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the overloads in the first library that has a name. They include all kinds, so later libraries need not be loaded. */
+    private static List<FunctionDefinition> firstOverloads(String name) {
+        for (Index index : BUILT_IN) {
+            List<FunctionDefinition> overloads = index.find(name);
+            if (!overloads.isEmpty()) {
+                return overloads;
+            }
+        }
+        return APPLICATION.find(name);
     }
 
     /** Describes all overloads other than operators. */

@@ -20,6 +20,12 @@ public record ResolvedCall(
     /** The result type of a function whose fields come from a column definition list. */
     public static final SqlType UNDEFINED_RECORD = SqlType.row(List.of());
 
+    public ResolvedCall {
+        argumentTypes = List.copyOf(argumentTypes);
+        columns = List.copyOf(columns);
+        defaults = List.copyOf(defaults);
+    }
+
     /** A result column. */
     public record Column(String name, SqlType type) {}
 

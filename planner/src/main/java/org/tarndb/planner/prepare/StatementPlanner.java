@@ -133,7 +133,8 @@ public final class StatementPlanner {
                 privileges);
         return new DefaultQueryPlanner(
                 context,
-                () -> new QueryCompilation(context, new PlanContext(view, execution, systemViews(), AccessPaths.ALL)),
+                () -> new QueryCompilation(
+                        context, new PlanContext(view, execution, this::systemViews, AccessPaths.ALL)),
                 useFastPath);
     }
 

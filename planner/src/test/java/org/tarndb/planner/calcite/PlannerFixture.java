@@ -82,7 +82,7 @@ final class PlannerFixture implements AutoCloseable {
                 new ParameterTypes(parameterTypes),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
-                context, new PlanContext(session.view(), VersionResolver.CURRENT, systemViews, access));
+                context, new PlanContext(session.view(), VersionResolver.CURRENT, () -> systemViews, access));
         PlannedQuery planned = statement instanceof Query query
                 ? planner.plan(query)
                 : new PlannedQuery(

@@ -15,8 +15,11 @@ public interface Entropy {
         return new UUID(high, low);
     }
 
-    /** Returns a source backed by {@link SecureRandom}. */
+    /** Returns a source backed by {@link SecureRandom}. The security providers are loaded on first use. */
     static Entropy system() {
-        return new SecureRandom()::nextLong;
+        class Holder {
+            static final SecureRandom RANDOM = new SecureRandom();
+        }
+        return () -> Holder.RANDOM.nextLong();
     }
 }

@@ -39,7 +39,15 @@ import org.tarndb.storage.type.SqlType;
  */
 public final class Rexes {
     /** The expression factory for all statements. It has no mutable state. */
-    public static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY);
+    public static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY) {
+        /** Calcite creates this literal for each statement, which involves a slow check of the character set. */
+        private final RexLiteral placeholder = super.makeLiteral("?");
+
+        @Override
+        public RexLiteral makeLiteral(String text) {
+            return text.equals("?") ? placeholder : super.makeLiteral(text);
+        }
+    };
 
     private static final BiMap<Intrinsic, SqlOperator> STANDARD = ImmutableBiMap.<Intrinsic, SqlOperator>builder()
             .put(Intrinsic.EQUAL, SqlStdOperatorTable.EQUALS)
@@ -131,10 +139,11 @@ public final class Rexes {
     /** An operator that holds an expression node whose children are placeholders for the operands. */
     private static final class OpaqueOperator extends SqlSpecialOperator {
         private final Expr template;
+        private final boolean deterministic;
 
         OpaqueOperator(Expr template) {
             super(
-                    template.toString(),
+                    template instanceof Call call ? call.function().sqlName() : template.toString(),
                     SqlKind.OTHER_FUNCTION,
                     0,
                     true,
@@ -142,11 +151,12 @@ public final class Rexes {
                     null,
                     null);
             this.template = template;
+            this.deterministic = !Exprs.isVolatile(template);
         }
 
         @Override
         public boolean isDeterministic() {
-            return !Exprs.isVolatile(template);
+            return deterministic;
         }
 
         /** Tells Calcite which conditions reject NULLs, so that it can turn outer joins into inner joins. */

@@ -2,13 +2,15 @@ package org.tarndb.planner.calcite.schema;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -31,7 +33,7 @@ public final class TypeMapping {
     private static final RelDataType BOOLEAN =
             FACTORY.createTypeWithNullability(FACTORY.createSqlType(SqlTypeName.BOOLEAN), true);
     /** Calcite compares types by identity. */
-    private static final Cache<List<Object>, RelDataType> OPAQUE =
+    private static final Cache<Object, RelDataType> OPAQUE =
             Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     private TypeMapping() {}
@@ -41,7 +43,7 @@ public final class TypeMapping {
     }
 
     /** Returns a cache key. Enum types are equal by ID, but their labels differ between catalog versions and databases. */
-    private static List<Object> identity(SqlType type) {
+    private static Object identity(SqlType type) {
         return switch (type.kind()) {
             case ENUM -> List.of(type, type.enumDef());
             case ARRAY -> List.of(type, identity(type.element()));
@@ -51,7 +53,7 @@ public final class TypeMapping {
                         type.fields().stream()
                                 .map(field -> identity(field.type()))
                                 .toList());
-            default -> List.of(type);
+            default -> type;
         };
     }
 
@@ -60,9 +62,20 @@ public final class TypeMapping {
     }
 
     public static RelDataType rowType(List<SqlType> types) {
-        return FACTORY.createStructType(
-                types.stream().map(TypeMapping::toCalcite).toList(),
-                IntStream.range(0, types.size()).mapToObj(i -> "$" + i).toList());
+        return structType(types.stream().map(TypeMapping::toCalcite).toList());
+    }
+
+    /** Returns the row type of a projection. */
+    public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
+        return structType(RexUtil.types(nodes));
+    }
+
+    private static RelDataType structType(List<RelDataType> types) {
+        List<String> names = new ArrayList<>(types.size());
+        for (int i = 0; i < types.size(); i++) {
+            names.add("$" + i);
+        }
+        return FACTORY.createStructType(types, names);
     }
 
     private static final class OpaqueType extends RelDataTypeImpl {

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
@@ -44,8 +45,7 @@ public final class ColumnPruner {
             return project(project, used);
         }
         if (rel instanceof Filter filter) {
-            Pruned input = prune(filter.getInput(), used.union(Rexes.inputFields(List.of(filter.getCondition()))));
-            return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
+            return filter(filter, used.union(Rexes.inputFields(List.of(filter.getCondition()))));
         }
         if (rel instanceof Join join) {
             return join(join, used.union(Rexes.inputFields(List.of(join.getCondition()))));
@@ -63,6 +63,15 @@ public final class ColumnPruner {
         return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), IntStream.of(used.toArray())), used);
     }
 
+    private static Pruned filter(Filter filter, ImmutableBitSet needed) {
+        if (filter.getInput() instanceof TableScan && !Rels.isVolatile(filter)) {
+            // The filter stays next to the scan, where it can become key bounds.
+            return new Pruned(Rels.select(filter, IntStream.of(needed.toArray())), needed);
+        }
+        Pruned input = prune(filter.getInput(), needed);
+        return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
+    }
+
     private static Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> all = project.getProjects();
         List<Integer> fields = IntStream.range(0, all.size())
@@ -71,7 +80,8 @@ public final class ColumnPruner {
                 .toList();
         List<RexNode> kept = fields.stream().map(all::get).toList();
         Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
-        return new Pruned(Rels.project(input.rel, Rexes.toExpr(kept, input.kept::indexOf)), ImmutableBitSet.of(fields));
+        return new Pruned(
+                Rels.projectNodes(input.rel, kept.stream().map(input::remap).toList()), ImmutableBitSet.of(fields));
     }
 
     private static Pruned join(BiRel rel, ImmutableBitSet needed) {

@@ -1,13 +1,17 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import org.apache.calcite.plan.RelHintsPropagator;
 import org.apache.calcite.plan.RelOptRule;
 import org.apache.calcite.plan.RelOptRuleCall;
+import org.apache.calcite.plan.RelOptRuleOperand;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelRule;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
@@ -19,11 +23,13 @@ import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 
 /**
  * Heuristic rewrites that push filters down and merge projections. The rules are instantiated individually because
- * referring to Calcite's CoreRules would load hundreds of rule classes.
+ * referring to Calcite's CoreRules would load hundreds of rule classes. They are applied directly to the tree, because
+ * maintaining HepPlanner's graph takes longer than the rules themselves.
  */
 public final class LogicalRules {
 
@@ -39,27 +45,65 @@ public final class LogicalRules {
             toRule(ProjectRemoveRule.Config.DEFAULT),
             toRule(JoinPushExpressionsRule.Config.DEFAULT));
 
-    private static final HepProgram PROGRAM =
-            HepProgram.builder().addRuleCollection(RULES).build();
+    private final Cancellation cancellation;
+    /** The result for each visited node. A node to which no rule applies is its own result. */
+    private final Map<RelNode, RelNode> results = new IdentityHashMap<>();
 
-    private LogicalRules() {}
+    private LogicalRules(Cancellation cancellation) {
+        this.cancellation = cancellation;
+    }
 
     private static RelOptRule toRule(RelRule.Config rule) {
         return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
     }
 
+    /** Applies the rules from the root downward until none changes the tree. */
     public static RelNode apply(RelNode rel, Cancellation cancellation) {
-        HepPlanner planner = new HepPlanner(PROGRAM) {
-            @Override
-            protected void fireRule(RelOptRuleCall call) {
-                cancellation.throwIfCancelled();
-                if (isSafe(call)) {
-                    super.fireRule(call);
+        return new LogicalRules(cancellation).rewrite(rel);
+    }
+
+    private RelNode rewrite(RelNode original) {
+        RelNode rel = original;
+        while (!results.containsKey(rel)) {
+            cancellation.throwIfCancelled();
+            RelNode next = applyFirstRule(rel);
+            if (next == null) {
+                next = Rels.mapInputs(rel, this::rewrite);
+            }
+            if (next == rel) {
+                results.put(rel, rel);
+            }
+            rel = next;
+        }
+        RelNode result = results.get(rel);
+        results.put(original, result);
+        return result;
+    }
+
+    /** Returns the result of the first rule that changes a node, or null if there is none. */
+    private static @Nullable RelNode applyFirstRule(RelNode rel) {
+        for (RelOptRule rule : RULES) {
+            RuleCall call = match(rule.getOperand(), rel);
+            if (call != null && rule.matches(call) && isSafe(call)) {
+                rule.onMatch(call);
+                if (call.result != null && !call.result.deepEquals(rel)) {
+                    return call.result;
                 }
             }
-        };
-        planner.setRoot(rel);
-        return planner.findBestExp();
+        }
+        return null;
+    }
+
+    /** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
+    private static @Nullable RuleCall match(RelOptRuleOperand pattern, RelNode rel) {
+        if (!pattern.matches(rel)) {
+            return null;
+        }
+        if (pattern.getChildOperands().isEmpty()) {
+            return new RuleCall(pattern, rel);
+        }
+        RelNode input = rel.getInput(0);
+        return pattern.getChildOperands().get(0).matches(input) ? new RuleCall(pattern, rel, input) : null;
     }
 
     /**
@@ -67,9 +111,26 @@ public final class LogicalRules {
      * moved, and an aggregation without GROUP BY produces a row even if a filter below it rejects everything.
      */
     private static boolean isSafe(RelOptRuleCall call) {
-        List<RelNode> moved =
-                call.getRule() instanceof ProjectMergeRule ? List.of(call.<RelNode>rel(1)) : call.getRelList();
-        return moved.stream().noneMatch(rel -> Rels.isVolatile(rel) || Rels.hasOneRow(rel));
+        RelNode lowest = call.rels[call.rels.length - 1];
+        if (Rels.isVolatile(lowest) || (lowest instanceof LogicalAggregate && Rels.hasOneRow(lowest))) {
+            return false;
+        }
+        return call.getRule() instanceof ProjectMergeRule || !Rels.isVolatile(call.rels[0]);
+    }
+
+    /** The nodes that a rule has matched, and their replacement. */
+    private static final class RuleCall extends RelOptRuleCall {
+        private @Nullable RelNode result;
+
+        RuleCall(RelOptRuleOperand pattern, RelNode... nodes) {
+            super(nodes[0].getCluster().getPlanner(), pattern, nodes, Map.of());
+        }
+
+        @Override
+        public void transformTo(RelNode rel, Map<RelNode, RelNode> equivalents, RelHintsPropagator hints) {
+            RelOptUtil.verifyTypeEquivalence(rels[0], rel, rule);
+            result = rel;
+        }
     }
 
     /**

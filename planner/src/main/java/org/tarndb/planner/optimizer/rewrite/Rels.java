@@ -1,10 +1,9 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -27,8 +26,6 @@ import org.apache.calcite.rel.logical.LogicalJoin;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
-import org.apache.calcite.rel.metadata.MetadataHandler;
-import org.apache.calcite.rel.metadata.MetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexCall;
@@ -52,23 +49,21 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.storage.type.SqlType;
 
-/** Factories and accessors for Calcite relational nodes, in terms of Tarn's expressions. */
+/**
+ * Factories and accessors for Calcite relational nodes, in terms of Tarn's expressions. Filters and projections are
+ * constructed directly, because their {@code create} methods set up Calcite's metadata handlers, which Tarn does not
+ * use.
+ */
 public final class Rels {
     /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
     static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
-            RelBuilder.Config.DEFAULT.withSimplify(false).withBloat(-1).withPruneInputOfAggregate(false),
+            RelBuilder.Config.DEFAULT
+                    .withSimplify(false)
+                    .withSimplifyValues(false)
+                    .withBloat(-1)
+                    .withPruneInputOfAggregate(false),
+            (RelFactories.ProjectFactory) (input, hints, nodes, names, variables) -> newProject(input, nodes),
             (RelFactories.FilterFactory) (input, condition, variables) -> filter(input, List.of(condition))));
-
-    /** Calcite asks for all handlers again after each rule match. They are stateless, so they can be shared. */
-    private static final MetadataHandlerProvider METADATA =
-            new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE) {
-                private final Map<Class<?>, Object> handlers = new ConcurrentHashMap<>();
-
-                @Override
-                public <H extends MetadataHandler<?>> H handler(Class<H> type) {
-                    return type.cast(handlers.computeIfAbsent(type, unused -> super.handler(type)));
-                }
-            };
 
     private Rels() {}
 
@@ -78,7 +73,8 @@ public final class Rels {
         // Calcite's default constant folder and metadata provider both generate and compile Java code.
         planner.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
         RelOptCluster cluster = RelOptCluster.create(planner, Rexes.BUILDER);
-        cluster.setMetadataQuerySupplier(() -> new RelMetadataQuery(METADATA));
+        cluster.setMetadataQuerySupplier(
+                () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
         return cluster;
     }
 
@@ -99,15 +95,26 @@ public final class Rels {
 
     /** Adds a projection unless it would return the input unchanged. */
     public static RelNode project(RelNode input, List<Expr> exprs) {
-        return Exprs.isIdentity(exprs, width(input))
-                ? input
-                : LogicalProject.create(
-                        input, List.of(), Rexes.toRex(exprs), TypeMapping.rowType(Exprs.types(exprs)), Set.of());
+        return Exprs.isIdentity(exprs, width(input)) ? input : newProject(input, Rexes.toRex(exprs));
+    }
+
+    /** Adds a projection of Calcite expressions unless it would return the input unchanged. */
+    static RelNode projectNodes(RelNode input, List<? extends RexNode> nodes) {
+        return RexUtil.isIdentity(nodes, input.getRowType()) ? input : newProject(input, nodes);
+    }
+
+    private static RelNode newProject(RelNode input, List<? extends RexNode> nodes) {
+        RelOptCluster cluster = input.getCluster();
+        return new LogicalProject(
+                cluster, cluster.traitSet(), List.of(), input, nodes, TypeMapping.rowTypeOf(nodes), Set.of());
     }
 
     /** Projects the columns with the given indexes. */
     public static RelNode select(RelNode input, IntStream indexes) {
-        return project(input, indexes.mapToObj(columns(input)::get).toList());
+        return projectNodes(
+                input,
+                indexes.mapToObj(index -> RexInputRef.of(index, input.getRowType()))
+                        .toList());
     }
 
     public static RelNode firstColumns(RelNode input, int count) {
@@ -116,7 +123,10 @@ public final class Rels {
 
     /** Adds a filter unless the condition is TRUE. */
     public static RelNode filter(RelNode input, Expr condition) {
-        return Literal.TRUE.equals(condition) ? input : LogicalFilter.create(input, Rexes.toRex(condition));
+        RelOptCluster cluster = input.getCluster();
+        return Literal.TRUE.equals(condition)
+                ? input
+                : new LogicalFilter(cluster, cluster.traitSet(), input, Rexes.toRex(condition), ImmutableSet.of());
     }
 
     /** Adds a filter. The conversion flattens nested ANDs and ORs, as Calcite requires. */

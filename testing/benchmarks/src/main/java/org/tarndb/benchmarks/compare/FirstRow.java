@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 
 /** A program that opens a database, runs a query and prints the first value. It measures startup time. */
 final class FirstRow {
+    /** The environment variable in which the {@code tarn} script passes the JAR files of the driver and its dependencies. Without it, Tarn starts with all libraries of the benchmarks. */
+    private static final String DRIVER_CLASS_PATH = "TARN_DRIVER_CLASS_PATH";
+
     private FirstRow() {}
 
     public static void main(String[] args) throws SQLException {
@@ -49,6 +52,10 @@ final class FirstRow {
                         .getLocation()
                         .getPath())
                 .getPath();
+        String driver = System.getenv(DRIVER_CLASS_PATH);
+        if (scheme.equals("tarn") && driver != null) {
+            return own + File.pathSeparator + driver;
+        }
         return Arrays.stream(Jvm.CLASS_PATH.split(File.pathSeparator, -1))
                 .filter(entry -> {
                     String name = new File(entry).getName();
