@@ -36,14 +36,19 @@ import org.tarndb.jdbc.convert.SqlValue;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
+    private static final String ROLLBACK_CLASS = "40";
+
     /** The SQLSTATE classes of rollbacks, lock timeouts and cancellations, after which a batch must not continue. */
-    private static final Set<String> FINAL_ERROR_CLASSES = Set.of("40", "55", "57");
+    private static final Set<String> FINAL_ERROR_CLASSES = Set.of(ROLLBACK_CLASS, "55", "57");
 
     private final PreparedSql prepared;
     private final List<Parameters> batch = new ArrayList<>();
@@ -205,14 +210,29 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     /** Executes entries as one statement. Returns false, having changed nothing, if they must run separately. */
     private boolean tryCombined(List<Parameters> entries) throws SQLException {
         Parameters combined = prepared.combine(entries);
-        if (combined == null) {
-            return false;
+        return combined != null && connection.callLocked(() -> tryInSavepoint(combined));
+    }
+
+    /** Uses a savepoint because a failed statement keeps its locks, including those of entries after the failed one. */
+    private boolean tryInSavepoint(Parameters combined) throws SQLException {
+        Session session = connection.session();
+        SessionSavepoint savepoint;
+        try {
+            savepoint = session.setSavepoint(null);
+        } catch (TarnException e) {
+            return false; // The savepoints of the application have reached their memory limit.
         }
         try {
             executePrepared(prepared, combined);
+            session.release(savepoint);
             return true;
         } catch (SQLException e) {
-            if (FINAL_ERROR_CLASSES.contains(e.getSQLState().substring(0, 2))) {
+            String errorClass = e.getSQLState().substring(0, 2);
+            if (session.isOpen() && !errorClass.equals(ROLLBACK_CLASS)) {
+                session.rollbackTo(savepoint);
+                session.release(savepoint);
+            }
+            if (FINAL_ERROR_CLASSES.contains(errorClass)) {
                 throw e;
             }
             return false;

@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,6 +35,26 @@ class BatchInsertTest {
             })
     void matchesSeparateExecutions(String columns) throws SQLException {
         assertEquals(outcomes(columns, false), outcomes(columns, true));
+    }
+
+    @Test
+    void holdsNoLocksForEntriesAfterFailure() throws SQLException {
+        try (Connection first = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");
+                Connection second = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");
+                Statement other = second.createStatement()) {
+            other.execute("CREATE TABLE t (a int UNIQUE)");
+            other.execute("SET lock_timeout = 1");
+            first.setAutoCommit(false);
+            PreparedStatement insert = first.prepareStatement("INSERT INTO t VALUES (?)");
+            for (int value : new int[] {1, 2, 1, 4}) {
+                insert.setInt(1, value);
+                insert.addBatch();
+            }
+            assertThrows(BatchUpdateException.class, insert::executeBatch);
+            assertEquals(1, other.executeUpdate("INSERT INTO t VALUES (4)"));
+            first.commit();
+            assertEquals(3, other.executeUpdate("DELETE FROM t"));
+        }
     }
 
     private static List<String> outcomes(String columns, boolean batched) throws SQLException {

@@ -33,20 +33,11 @@ final class DefaultNamedStatement implements NamedStatement {
     private final @Nullable DefaultPreparedSql prepared;
     private final List<SqlType> parameterTypes = new ArrayList<>();
     private final int[] declaredOids;
-    private final @Nullable Parameters literals;
-
-    /** Wraps a statement without parameters that passes its literals to a generic plan. */
-    DefaultNamedStatement(DefaultPreparedSql generic, Parameters literals) {
-        this.prepared = generic;
-        this.declaredOids = new int[0];
-        this.literals = literals;
-    }
 
     /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
     DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
         this.prepared = prepared;
         this.declaredOids = declaredOids;
-        this.literals = null;
         List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTargets();
         for (int i = 0; i < Math.max(inferred.size(), declared.size()); i++) {
             SqlType type = i < declared.size() ? declared.get(i) : null;
@@ -80,15 +71,11 @@ final class DefaultNamedStatement implements NamedStatement {
         if (prepared == null) {
             return Result.ofCount(0);
         }
-        if (literals != null && prepared.isStale()) {
-            prepared.replan(cancellation);
-        }
-        Parameters values = literals == null ? arguments : literals;
         int used = prepared.parameterTypes().size();
         return prepared.session()
                 .execute(
                         prepared,
-                        used == values.count() ? values : values.slice(0, used),
+                        used == arguments.count() ? arguments : arguments.slice(0, used),
                         DefaultSession.NO_TIMEOUT,
                         cancellation);
     }

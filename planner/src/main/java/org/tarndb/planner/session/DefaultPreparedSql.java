@@ -46,12 +46,22 @@ final class DefaultPreparedSql implements PreparedSql {
     private List<@Nullable SqlType> retypedFor = List.of();
     /** Whether a client relies on the parameter and result types of the first plan. */
     private boolean fixedTypes;
+    /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
+    private @Nullable Parameters literals;
 
     DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
         this.parsed = parsed;
         this.planned = planned;
         this.kind = kindOf(parsed.statement(), planned);
+    }
+
+    /** Creates a statement without parameters that passes its literals to a generic plan while that plan is valid. */
+    static DefaultPreparedSql withGenericPlan(
+            DefaultSession session, ParsedStatement shape, PlannedStatement planned, Parameters literals) {
+        DefaultPreparedSql prepared = new DefaultPreparedSql(session, shape, planned);
+        prepared.literals = literals;
+        return prepared;
     }
 
     /** Prepares a statement whose parameter types do not depend on the values, and whose result type must not change. */
@@ -128,10 +138,10 @@ final class DefaultPreparedSql implements PreparedSql {
     void replan(Cancellation cancellation) {
         ParsedStatement reparsed = session.engine().parse(sql(), session.searchPath(), cancellation);
         DefaultPreparedSql fresh = fixedTypes
-                ? withFixedTypes(session, reparsed, parsed.parameterTypes(), cancellation)
+                ? withFixedTypes(
+                        session, reparsed, literals == null ? parsed.parameterTypes() : List.of(), cancellation)
                 : session.prepare(reparsed, cancellation);
-        setPlanned(fresh.planned);
-        parsed = fresh.parsed;
+        setPlanned(fresh.parsed, fresh.planned);
         retyped = null;
     }
 
@@ -152,11 +162,23 @@ final class DefaultPreparedSql implements PreparedSql {
         return planned;
     }
 
-    void setPlanned(PlannedStatement newer) {
+    /** Returns the values of the plan's parameters, given those of the statement's parameters. */
+    Parameters planArguments(Parameters values) {
+        return literals == null ? values : literals;
+    }
+
+    /** Returns the syntax for a new plan. A shape is unsuitable, because its literals have the old plan's types. */
+    ParsedStatement parsedForReplanning(Cancellation cancellation) {
+        return literals == null ? parsed : session.engine().parse(sql(), parsed.path(), cancellation);
+    }
+
+    void setPlanned(ParsedStatement source, PlannedStatement newer) {
         if (fixedTypes && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
+        parsed = source;
         planned = newer;
+        literals = null;
     }
 
     private static List<SqlType.Field> resultType(PlannedStatement statement) {
@@ -182,7 +204,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     @Override
     public List<SqlType> parameterTypes() {
-        return planned.plan().parameterTypes();
+        return literals == null ? planned.plan().parameterTypes() : List.of();
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
-import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.function.ClientConnection;
@@ -138,10 +137,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
         Cancellation cancellation = start(sql, session.newCancellation());
         if (types.isEmpty() && !transaction.hasFailed()) {
-            PreparedSql prepared = session.engine().prepare(session, sql, cancellation);
-            return prepared instanceof GenericPlans.Instance instance
-                    ? new DefaultNamedStatement(instance.generic().fixTypes(cancellation), instance.literals())
-                    : new DefaultNamedStatement(((DefaultPreparedSql) prepared).fixTypes(cancellation), types, oids);
+            DefaultPreparedSql prepared = session.engine().prepare(session, sql, cancellation);
+            return new DefaultNamedStatement(prepared.fixTypes(cancellation), types, oids);
         }
         ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
         requireRunnable(parsed.statement());

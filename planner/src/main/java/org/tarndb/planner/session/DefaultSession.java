@@ -219,11 +219,6 @@ public final class DefaultSession implements Session {
         if (statement instanceof PreparedScript script) {
             return executeScript(script, parameters, timeoutNanos, cancellation);
         }
-        if (statement instanceof GenericPlans.Instance instance) {
-            return instance.isValidFor(this)
-                    ? execute(instance.generic(), instance.literals(), timeoutNanos, cancellation)
-                    : execute(prepareCustom(instance.sql(), cancellation), parameters, timeoutNanos, cancellation);
-        }
         DefaultPreparedSql prepared = requireOwned(statement);
         long thresholdNanos = settings.slowStatementNanos();
         return thresholdNanos < 0
@@ -240,7 +235,7 @@ public final class DefaultSession implements Session {
         try {
 
             prepared.followSearchPath(cancellation);
-            requireParameters(prepared.planned().plan(), parameters);
+            requireParameters(prepared, parameters);
             long limitNanos = limitNanos(timeoutNanos);
             return limitNanos == 0 || isInstant(prepared)
                     ? execute(prepared, parameters, cancellation)
@@ -324,7 +319,7 @@ public final class DefaultSession implements Session {
     private Result execute(DefaultPreparedSql statement, Parameters parameters, Cancellation cancellation) {
         DefaultPreparedSql prepared =
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
-        StatementContext context = context(parameters, cancellation);
+        StatementContext context = context(prepared.planArguments(parameters), cancellation);
         context.setCopyStreams(copyInput, copyOutput, binaryCopy);
         Pin pin = pinFor(prepared);
         Result result = null;
@@ -493,8 +488,9 @@ public final class DefaultSession implements Session {
     private StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
-            planned = plan(prepared.parsed(), view, context);
-            prepared.setPlanned(planned);
+            ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());
+            planned = plan(parsed, view, context);
+            prepared.setPlanned(parsed, planned);
         }
         identity.authorize(prepared.parsed().statement(), view);
         identity.authorize(planned.privileges());
@@ -535,11 +531,11 @@ public final class DefaultSession implements Session {
         throw new IllegalArgumentException("the statement was prepared by another session");
     }
 
-    private static void requireParameters(StatementPlan plan, Parameters parameters) {
-        if (!plan.needsParameters()) {
+    private static void requireParameters(DefaultPreparedSql prepared, Parameters parameters) {
+        if (!prepared.planned().plan().needsParameters()) {
             return;
         }
-        int expected = plan.parameterTypes().size();
+        int expected = prepared.parameterTypes().size();
         if (parameters.count() != expected) {
             throw new TarnException(ErrorCode.PARAMETER_COUNT, "wrong number of parameters for prepared statement")
                     .withDetail("Expected " + expected + " parameters but got " + parameters.count() + ".");

@@ -6,15 +6,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.StatementShape;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.planner.api.PreparedSql.TargetColumn;
-import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.IndexOnlyScan;
 import org.tarndb.planner.exec.scan.IndexScan;
@@ -49,39 +44,6 @@ final class GenericPlans {
     private record Candidate(
             @Nullable ParsedStatement parsed, @Nullable PlannedStatement planned, int matches) {}
 
-    /** A statement without parameters that executes a generic plan with its own literals. */
-    record Instance(DefaultPreparedSql generic, Parameters literals) implements PreparedSql {
-        /** Returns false if the statement must be prepared again from its text. */
-        boolean isValidFor(DefaultSession session) {
-            return generic.parsed().path().equals(session.searchPath()) && session.canUse(generic.planned());
-        }
-
-        @Override
-        public String sql() {
-            return generic.sql();
-        }
-
-        @Override
-        public StatementKind kind() {
-            return generic.kind();
-        }
-
-        @Override
-        public List<ResultColumn> columns() {
-            return generic.columns();
-        }
-
-        @Override
-        public List<SqlType> parameterTypes() {
-            return List.of();
-        }
-
-        @Override
-        public @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
-            return generic.withReturning(chooser);
-        }
-    }
-
     private final Cache<Key, Candidate> candidates = Caffeine.newBuilder()
             .maximumWeight(CAPACITY)
             .weigher((Key key, Candidate value) -> PlanCache.slots(key.path, key.text, key.types.size()))
@@ -89,7 +51,7 @@ final class GenericPlans {
             .build();
 
     /** Prepares a statement whose text is not in the plan cache. */
-    PreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
         StatementShape shape = StatementShape.of(sql);
         if (shape == null) {
             return session.prepareCustom(sql, cancellation);
@@ -99,7 +61,7 @@ final class GenericPlans {
                 shape.text(),
                 shape.values().stream().map(GenericPlans::typeOf).toList());
         Candidate candidate = candidates.getIfPresent(key);
-        Instance instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
+        DefaultPreparedSql instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
         if (instance != null) {
             session.engine().countPlanHit();
             return instance;
@@ -121,7 +83,7 @@ final class GenericPlans {
         return value instanceof Integer ? SqlType.INTEGER : value instanceof Long ? SqlType.BIGINT : SqlType.NUMERIC;
     }
 
-    private static @Nullable Instance instantiate(
+    private static @Nullable DefaultPreparedSql instantiate(
             Candidate candidate, DefaultSession session, String sql, List<Object> values) {
         ParsedStatement parsed = candidate.parsed();
         PlannedStatement planned = candidate.planned();
@@ -137,7 +99,7 @@ final class GenericPlans {
             }
             literals.set(i, type, value);
         }
-        return new Instance(new DefaultPreparedSql(session, parsed.withSql(sql), planned), literals);
+        return DefaultPreparedSql.withGenericPlan(session, parsed.withSql(sql), planned, literals);
     }
 
     /** Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}. */

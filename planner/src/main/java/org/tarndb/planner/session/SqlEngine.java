@@ -12,7 +12,6 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.constraint.TableChecks;
@@ -175,7 +174,7 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Prepares a statement, reusing the plan for its text or its shape if there is one. */
-    PreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
         ParsedStatement cached = cache.get(session.searchPath(), sql, List.of());
         return cached != null
                 ? session.prepare(cached, cancellation)

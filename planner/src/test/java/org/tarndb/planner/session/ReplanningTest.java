@@ -44,6 +44,27 @@ class ReplanningTest {
         }
     }
 
+    @Test
+    void replacesInvalidGenericPlanUsingOriginalLiterals() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Session session = memory.engine().openSession()) {
+            run(session, "CREATE TABLE t (id int PRIMARY KEY, d date)");
+            run(session, "INSERT INTO t VALUES (1, NULL)");
+            String update = "UPDATE t SET d = '2020-01-0N 12:34' WHERE id = 1 RETURNING *";
+            for (int day = 1; day < 5; day++) {
+                count(session, session.prepare(update.replace("0N", "0" + day)));
+            }
+            DefaultPreparedSql shared = (DefaultPreparedSql) session.prepare(update.replace("0N", "05"));
+            assertEquals(2, shared.planned().plan().parameterTypes().size(), "should use the generic plan");
+
+            run(session, "ALTER TABLE t ALTER d TYPE timestamp");
+            run(session, "ALTER TABLE t ADD e int");
+            assertEquals(1, count(session, shared));
+            assertEquals(3, shared.columns().size());
+            assertEquals(1, count(session, session.prepare("SELECT id FROM t WHERE d = '2020-01-05 12:34'")));
+        }
+    }
+
     private static void fill(Session session, String table, int rows, String values) {
         StringBuilder sql = new StringBuilder("INSERT INTO " + table + " VALUES ");
         for (int i = 0; i < rows; i++) {

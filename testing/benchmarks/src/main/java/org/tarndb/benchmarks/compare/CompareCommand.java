@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
@@ -53,6 +54,12 @@ public final class CompareCommand extends BaseCommand {
     public Integer call() throws IOException, InterruptedException {
         require(rows >= 1_000, "--rows must be at least 1000");
         require(!engines.contains(Engine.DERBY), "this command does not support Derby");
+        require(seconds > 0 && Double.isFinite(seconds), "--seconds must be a positive number");
+        require(Set.copyOf(engines).size() == engines.size(), "--engine must not repeat a name");
+        require(
+                suites.stream().anyMatch(suite -> engines.stream().anyMatch(suite::includes)),
+                "no selected suite supports a selected engine");
+        require(!Files.isRegularFile(output), "--output must be a directory");
         Files.createDirectories(output);
         Comparison comparison = new Comparison(engines);
         boolean completed = true;
