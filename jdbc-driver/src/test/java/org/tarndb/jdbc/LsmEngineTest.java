@@ -542,6 +542,26 @@ class LsmEngineTest {
     }
 
     @Test
+    void recoveryNamesTheDamagedRun() throws SQLException {
+        load(0, 500);
+        run("VACUUM", "UPDATE t SET pad = '' WHERE id = 0");
+        Path damaged = NamedStore.allOf(database.confirmedVersion()).get(0).store().runs().get(0).path();
+        SimulatedFileSystem state = files.kill();
+        byte[] bytes = state.contents(damaged);
+        bytes[100] ^= 1;
+        state.setContents(damaged, bytes);
+
+        String message = assertFails("XX001", () -> reopen(state)).toString();
+        scheduler.close();
+        bytes[100] ^= 1;
+        state.setContents(damaged, bytes);
+        open("memtable_size=64KB");
+
+        assertTrue(message.contains(damaged + "\" is corrupted at offset 20") && !message.contains("journal"), message);
+        assertRows(500);
+    }
+
+    @Test
     void compactsTombstonesAtHeadOfQueue() throws SQLException {
         load(0, 10_000);
         run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");

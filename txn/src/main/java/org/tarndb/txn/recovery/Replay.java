@@ -17,9 +17,9 @@ import org.tarndb.txn.status.TransactionId;
 
 /** The execution of journal records, by recovery and by followers. */
 public final class Replay {
-    /** Resource failures, which do not indicate a corrupted record. */
-    private static final Set<ErrorCode> SORT_FAILURES =
-            EnumSet.of(ErrorCode.DISK_FULL, ErrorCode.TOO_MANY_OPEN_FILES, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
+    /** Resource failures and damaged runs, which do not indicate a corrupted record. */
+    private static final Set<ErrorCode> STORAGE_FAILURES =
+            EnumSet.of(ErrorCode.FILE_CORRUPTED, ErrorCode.DISK_FULL, ErrorCode.TOO_MANY_OPEN_FILES, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
 
     /** The version that a record produced, and its transaction, if any. */
     public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}
@@ -58,7 +58,7 @@ public final class Replay {
                 throw new TarnException(error.code(), "could not recover an index: " + error.primaryMessage(), error)
                         .withHint("Open the database with the application's SQL functions on the class path.");
             }
-            if (e instanceof TarnException failure && SORT_FAILURES.contains(failure.code())) {
+            if (e instanceof TarnException failure && STORAGE_FAILURES.contains(failure.code())) {
                 throw failure;
             }
             throw new TarnException(
