@@ -562,6 +562,21 @@ class LsmEngineTest {
     }
 
     @Test
+    void retriesFailedDumpWithoutFurtherCommits() throws SQLException {
+        files.fail(Operation.WRITE, "**.run", 0, ALWAYS, Fault.DISK_FULL);
+        load(0, 1000);
+        files.clearFaults();
+        scheduler.runUntilIdle();
+        assertEquals(0, metric("lsm.dumps"));
+
+        scheduler.advance(TimeUnit.SECONDS.toNanos(10));
+        scheduler.runUntilIdle();
+
+        assertTrue(metric("lsm.memtable.size") < 64 << 10);
+        assertRows(1000);
+    }
+
+    @Test
     void compactsTombstonesAtHeadOfQueue() throws SQLException {
         load(0, 10_000);
         run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");

@@ -81,6 +81,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final TimeSlice timeSlice;
     private final List<Request> awaitingCompaction = new ArrayList<>();
     private long backoffNanos;
+    private boolean retryScheduled;
     private boolean snapshotsMayBeStale;
 
     private volatile Signal wake = new Signal();
@@ -272,8 +273,9 @@ public final class Checkpointer implements MaintenanceScheduler {
             compactFor(env.clock().nanoTime() - startNanos);
         } else if (maintenance.isCompacting()) {
             continueCompaction();
-        } else {
-            env.waits().awaitUninterruptibly(wake);
+        } else if (!env.waits().awaitUninterruptibly(wake, retryScheduled ? retryNanos : Waits.NO_DEADLINE)) {
+            retryScheduled = false;
+            wake();
         }
     }
 
@@ -401,6 +403,7 @@ public final class Checkpointer implements MaintenanceScheduler {
                     : new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
             backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * backoffNanos));
             retryNanos = env.clock().nanoTime() + backoffNanos;
+            retryScheduled = true;
             lastError = error;
             failed.increment();
             throttle.fail(error);
