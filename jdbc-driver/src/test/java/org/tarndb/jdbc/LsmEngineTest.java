@@ -577,6 +577,25 @@ class LsmEngineTest {
     }
 
     @Test
+    void deletesOrphanedRunsBeforeReplayWritesNewOnes() throws SQLException {
+        close();
+        open("memtable_size=64MB");
+        load(0, 8000);
+        SimulatedFileSystem state = files.kill();
+        state.setContents(DIRECTORY.resolve("checkpoint/0000009999.run"), new byte[100]);
+        state.fail(Operation.WRITE, "**.run", 0, ALWAYS, Fault.DISK_FULL);
+
+        assertFails("53100", () -> reopen(state));
+        List<Path> remaining = runs();
+        scheduler.close();
+        state.clearFaults();
+        open("memtable_size=64KB");
+
+        assertEquals(List.of(), remaining);
+        assertRows(8000);
+    }
+
+    @Test
     void compactsTombstonesAtHeadOfQueue() throws SQLException {
         load(0, 10_000);
         run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");

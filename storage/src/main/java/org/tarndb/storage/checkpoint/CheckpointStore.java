@@ -49,7 +49,7 @@ public final class CheckpointStore {
 
     /**
      * Reads the latest manifest, without reading its runs or modifying the directory. Call {@link #removeLeftovers}
-     * after recovery succeeds.
+     * only once the journal is known to continue this checkpoint.
      *
      * @throws TarnException FILE_CORRUPTED if the manifest is corrupted or one of its runs is missing
      */

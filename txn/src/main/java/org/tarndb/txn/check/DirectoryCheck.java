@@ -140,7 +140,7 @@ public final class DirectoryCheck {
     }
 
     private void checkRecovery(DatabaseFiles files, StoreMaintenance maintenance, SortFiles temporary) {
-        Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary);
+        Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary, () -> {});
         reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.state().version();
         for (TableDef table : version.usableCatalog().tables()) {

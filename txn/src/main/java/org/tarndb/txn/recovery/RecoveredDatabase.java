@@ -39,7 +39,9 @@ public record RecoveredDatabase(
             maintenance = new StoreMaintenance(stores, checkpoints);
             List<String> warnings = new ArrayList<>(SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory()));
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
-            Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, sorts);
+            // Replay writes the runs of a spilled commit again, and needs the space of the orphaned ones.
+            Recovery.RecoveredState recovered =
+                    Recovery.run(env, files, maintenance, sorts, checkpoints::removeLeftovers);
             recovered.journalEnd().tornTail().ifPresent(tail -> warnings.add(tail.describe()));
             return new RecoveredDatabase(files, checkpoints, maintenance, recovered, List.copyOf(warnings));
         } catch (RuntimeException | Error e) {

@@ -47,9 +47,10 @@ public final class Recovery {
      * Loads the newest checkpoint and replays the later journal records.
      *
      * @param sorts temporary files for rebuilding indexes created since the checkpoint
+     * @param beforeReplay runs before the first record, once the journal is known to continue the checkpoint
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
-    public static RecoveredState run(Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts) {
+    public static RecoveredState run(Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts, Runnable beforeReplay) {
         Optional<Checkpoint> newest = maintenance.latestCheckpoint();
         CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
         DatabaseVersion version = newest.isPresent()
@@ -63,6 +64,9 @@ public final class Recovery {
         long unmeasuredBytes = 0;
         try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), version.csn())) {
             while (journal.next()) {
+                if (records == 0) {
+                    beforeReplay.run();
+                }
                 Replay.Commit commit = replay.apply(version, journal.csn(), journal.record());
                 version = commit.version();
                 if (commit.id() != null) {
