@@ -596,6 +596,34 @@ class LsmEngineTest {
     }
 
     @Test
+    void compactionLeavesSpaceForCommits() throws SQLException {
+        close();
+        open("memtable_size=64MB");
+        load(0, 3000);
+        run("VACUUM", "DELETE FROM t WHERE id % 100 = 0");
+        files.setUsableBytes(1 << 20);
+
+        assertFails("53100", () -> run("VACUUM"));
+        load(3000, 3050);
+        files.setUsableBytes(1 << 30);
+        run("VACUUM");
+
+        assertEquals("0", status("tombstones"));
+        assertRows(3020);
+    }
+
+    @Test
+    void truncatesWhileWritersAreStalled() throws SQLException {
+        load(0, 1000);
+        files.fail(Operation.WRITE, "**.run", 0, ALWAYS, Fault.DISK_FULL);
+        assertFails("53100", () -> load(1000, 10_000));
+
+        run("TRUNCATE t", "CHECKPOINT");
+
+        assertEquals(List.of(), runs());
+    }
+
+    @Test
     void compactsTombstonesAtHeadOfQueue() throws SQLException {
         load(0, 10_000);
         run("VACUUM", "DELETE FROM t WHERE id < 800", "CHECKPOINT");

@@ -39,6 +39,11 @@ public interface FileSystem {
 
     boolean isDirectory(Path path);
 
+    /** Returns the free space in a directory's volume, or {@code Long.MAX_VALUE} if it is unknown. */
+    default long usableBytes(Path directory) {
+        return Long.MAX_VALUE;
+    }
+
     /** Returns the attributes of a path, or an empty result if it does not exist. Any other failure throws. */
     Optional<FileStatus> status(Path path);
 

@@ -55,6 +55,12 @@ enum LocalFileSystem implements FileSystem {
     }
 
     @Override
+    public long usableBytes(Path directory) {
+        long bytes = directory.toFile().getUsableSpace();
+        return bytes == 0 && directory.toFile().getTotalSpace() == 0 ? Long.MAX_VALUE : bytes;
+    }
+
+    @Override
     public boolean isDirectory(Path path) {
         return Files.isDirectory(path);
     }

@@ -47,6 +47,9 @@ public final class StoreMaintenance implements AutoCloseable {
     /** A checkpoint copies a changed memory table, but adds only a layer to an LSM table. */
     private static final int LSM_COST_DIVISOR = 4;
 
+    /** The disk space that compactions leave for commits. */
+    private static final long RESERVED_BYTES = 8 << 20;
+
     private final StoreManager stores;
     private final @Nullable CheckpointStore checkpoints;
     private final Compactor compactor;
@@ -277,7 +280,7 @@ public final class StoreMaintenance implements AutoCloseable {
     public boolean compactStep() {
         Compaction compaction = compactor.current();
         try {
-            if (compaction == null || !compaction.step()) {
+            if (compaction == null || !stepWithinFreeSpace(compaction)) {
                 return false;
             }
             compaction.install(currentStores());
@@ -322,6 +325,17 @@ public final class StoreMaintenance implements AutoCloseable {
             }
         }
         sweep();
+    }
+
+    /** Checks only after a write, because a compaction with little output may be what frees the disk. */
+    private boolean stepWithinFreeSpace(Compaction compaction) {
+        RunDirectory directory = stores.directory();
+        long writtenBytes = directory.writtenBytes();
+        boolean installDue = compaction.step();
+        if (directory.writtenBytes() != writtenBytes) {
+            directory.requireFreeSpace(RESERVED_BYTES);
+        }
+        return installDue;
     }
 
     private Set<SortedStore> currentStores() {

@@ -141,6 +141,14 @@ public final class RunDirectory {
         }
     }
 
+    /** Throws DISK_FULL if the volume of the durable runs has less free space than specified. */
+    public void requireFreeSpace(long bytes) {
+        if (temporary == null && files.usableBytes(path) < bytes) {
+            throw new TarnException(ErrorCode.DISK_FULL, "less than " + bytes + " bytes are free in \"" + path + "\"")
+                    .withHint("Free some disk space and retry.");
+        }
+    }
+
     public Pin pin() {
         return epochs.pin();
     }

@@ -84,6 +84,7 @@ public final class SimulatedFileSystem implements FileSystem {
     private final List<byte[]> stale = new ArrayList<>();
 
     private boolean deletesOpenFiles;
+    private volatile long usableBytes = Long.MAX_VALUE;
 
     @GuardedBy("this")
     private long changes;
@@ -178,6 +179,11 @@ public final class SimulatedFileSystem implements FileSystem {
         return changes;
     }
 
+    /** Sets the reported free space, which does not limit writes. */
+    public void setUsableBytes(long bytes) {
+        usableBytes = bytes;
+    }
+
     public synchronized long operations() {
         return operations;
     }
@@ -217,6 +223,11 @@ public final class SimulatedFileSystem implements FileSystem {
     public synchronized boolean exists(Path path) {
         SimulatedDirectory parent = directories.get(parent(path));
         return directories.containsKey(path) || (parent != null && parent.find(name(path)) != null);
+    }
+
+    @Override
+    public long usableBytes(Path directory) {
+        return usableBytes;
     }
 
     @Override

@@ -34,6 +34,11 @@ public final class YieldingFileSystem implements FileSystem {
     }
 
     @Override
+    public long usableBytes(Path directory) {
+        return files.usableBytes(directory);
+    }
+
+    @Override
     public boolean isDirectory(Path path) {
         return files.isDirectory(path);
     }

@@ -99,7 +99,7 @@ public final class TransactionContext {
         Catalog catalog = changes.applyTo(pipeline.tip().catalog());
         for (int i = 0; i < changes.writeSet().tableCount(); i++) {
             TableDef table = catalog.table(changes.writeSet().tableId(i));
-            if (table != null && stores.engineOf(table) == TableEngine.LSM) {
+            if (table != null && stores.engineOf(table) == TableEngine.LSM && !changes.writeSet().changes(i).isEmpty()) {
                 throttle.await(changes.bytes(), true, cancellation);
                 return;
             }
