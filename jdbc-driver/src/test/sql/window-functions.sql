@@ -167,3 +167,27 @@ SELECT id, count(*) OVER w, sum(id) OVER w FROM t WINDOW w AS (ORDER BY id ROWS 
 --> ERROR 42P20
 SELECT id, count(*) OVER w, sum(id) OVER w FROM t WINDOW w AS (ORDER BY id ROWS id PRECEDING) ORDER BY id;
 --> ERROR 42P10
+SELECT id, first_value(s) OVER w, nth_value(s, 2) OVER w, nth_value(s, 3) OVER w, last_value(s) OVER w FROM t
+WINDOW w AS (ORDER BY s GROUPS BETWEEN 1 PRECEDING AND 1 FOLLOWING EXCLUDE TIES) ORDER BY id;
+--> 1|3|5|5|5
+--> 2|3|5|8|8
+--> 3|3|5|8|8
+--> 4|8|NULL|NULL|NULL
+--> 5|5|5|8|NULL
+--> 6|8|NULL|NULL|NULL
+SELECT id, first_value(s) OVER w, nth_value(s, 2) OVER w, nth_value(s, 3) OVER w, last_value(s) OVER w FROM t
+WINDOW w AS (ORDER BY s GROUPS BETWEEN CURRENT ROW AND 2 FOLLOWING EXCLUDE GROUP) ORDER BY id;
+--> 1|5|5|8|8
+--> 2|8|NULL|NULL|NULL
+--> 3|8|NULL|NULL|NULL
+--> 4|NULL|NULL|NULL|NULL
+--> 5|NULL|NULL|NULL|NULL
+--> 6|NULL|NULL|NULL|NULL
+SELECT id, first_value(s) OVER w, nth_value(s, 2) OVER w, nth_value(s, 3) OVER w, last_value(s) OVER w FROM t
+WINDOW w AS (ORDER BY s GROUPS 2 PRECEDING EXCLUDE CURRENT ROW) ORDER BY id;
+--> 1|NULL|NULL|NULL|NULL
+--> 2|3|5|NULL|5
+--> 3|3|5|NULL|5
+--> 4|5|5|8|NULL
+--> 5|3|5|5|5
+--> 6|5|5|8|NULL

@@ -183,6 +183,9 @@ SELECT id, row_number() OVER (ORDER BY salary DESC, id), rank() OVER (ORDER BY s
 SELECT id, percent_rank() OVER (ORDER BY salary), cume_dist() OVER (ORDER BY salary), ntile(7) OVER (ORDER BY id) FROM emp
 SELECT id, lag(salary) OVER (ORDER BY id), lead(salary, 2, -1) OVER (ORDER BY id) FROM emp
 SELECT id, lag(salary) IGNORE NULLS OVER (ORDER BY id), last_value(salary) IGNORE NULLS OVER (ORDER BY id) FROM emp
+SELECT id, lag(v, 2, -1) IGNORE NULLS OVER w, lead(v, 3) IGNORE NULLS OVER w FROM (SELECT id, CASE WHEN id % 5 > 1 THEN id END v FROM emp) e WINDOW w AS (PARTITION BY id % 2 ORDER BY id)
+SELECT id, first_value(v) IGNORE NULLS OVER w, nth_value(v, 2) IGNORE NULLS OVER w, last_value(v) IGNORE NULLS OVER w FROM (SELECT id, CASE WHEN id % 5 > 1 THEN id END v FROM emp) e WINDOW w AS (ORDER BY id ROWS BETWEEN 2 PRECEDING AND 3 FOLLOWING EXCLUDE CURRENT ROW)
+SELECT id, first_value(v) IGNORE NULLS OVER w, nth_value(v, 2) IGNORE NULLS OVER w, last_value(v) IGNORE NULLS OVER w FROM (SELECT id, CASE WHEN id % 5 > 1 THEN id END v FROM emp) e WINDOW w AS (ORDER BY id ROWS BETWEEN 2 FOLLOWING AND 4 FOLLOWING EXCLUDE TIES)
 SELECT id, first_value(name) OVER w, last_value(name) OVER w, nth_value(name, 2) OVER w FROM emp WINDOW w AS (PARTITION BY dept_id ORDER BY id)
 SELECT id, sum(salary) OVER (ORDER BY id ROWS BETWEEN 2 PRECEDING AND 1 FOLLOWING) FROM emp
 SELECT id, sum(salary) OVER (ORDER BY id ROWS BETWEEN 3 FOLLOWING AND 5 FOLLOWING) FROM emp

@@ -2,6 +2,7 @@ package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.env.SimulatedFileSystem.ALWAYS;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.DatabaseRegistry;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
@@ -306,6 +308,55 @@ class LsmEngineTest {
     }
 
     @Test
+    void closingConnectionFreesTheRunsOfItsOpenResults() throws SQLException {
+        load(0, 3000);
+        ResultSet rows;
+        try (Connection other = DriverManager.getConnection(url)) {
+            rows = other.createStatement().executeQuery("TABLE t");
+            assertTrue(rows.next());
+        }
+
+        run("TRUNCATE t", "CHECKPOINT");
+
+        assertEquals(List.of(), runs());
+        Reference.reachabilityFence(rows);
+    }
+
+    @Test
+    void openResultsRetainBoundedMemtables() throws SQLException {
+        close();
+        open("memtable_size=1MB;memory_limit=1MB");
+        List<ResultSet> results = new ArrayList<>();
+        List<WeakReference<SortedStore>> stores = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            for (int id = 40 * i; id < 40 * i + 40; id++) {
+                run("INSERT INTO t VALUES (" + id + ", NULL, repeat('x', 10000))");
+            }
+            stores.add(new WeakReference<>(
+                    NamedStore.allOf(database.confirmedVersion()).get(0).store()));
+            results.add(connection.createStatement().executeQuery("SELECT id FROM t ORDER BY id"));
+            run("CHECKPOINT");
+        }
+        run("DELETE FROM t", "VACUUM");
+        assertRows(0);
+
+        System.gc();
+        assertEquals(
+                3,
+                stores.stream().filter(store -> !store.refersTo(null)).count(),
+                "three memtables of 400 KB exceed the limit");
+        for (int i = 0; i < results.size(); i++) {
+            int count = 0;
+            while (results.get(i).next()) {
+                assertEquals(count++, results.get(i).getInt(1));
+            }
+            assertEquals(40 * i + 40, count);
+        }
+        assertNoObsoleteRuns();
+        assertEquals(0, database.stores().directory().retainedHeapBytes());
+    }
+
+    @Test
     void serializableTransactionSpansCompactions() throws SQLException {
         load(0, 1000);
         for (int changedId : new int[] {900, 5}) {
@@ -545,7 +596,12 @@ class LsmEngineTest {
     void recoveryNamesTheDamagedRun() throws SQLException {
         load(0, 500);
         run("VACUUM", "UPDATE t SET pad = '' WHERE id = 0");
-        Path damaged = NamedStore.allOf(database.confirmedVersion()).get(0).store().runs().get(0).path();
+        Path damaged = NamedStore.allOf(database.confirmedVersion())
+                .get(0)
+                .store()
+                .runs()
+                .get(0)
+                .path();
         SimulatedFileSystem state = files.kill();
         byte[] bytes = state.contents(damaged);
         bytes[100] ^= 1;
@@ -569,8 +625,8 @@ class LsmEngineTest {
         scheduler.runUntilIdle();
         assertEquals(0, metric("lsm.dumps"));
 
-        scheduler.advance(TimeUnit.SECONDS.toNanos(10));
-        scheduler.runUntilIdle();
+        // The thread also sleeps between its time slices.
+        scheduler.awaitUninterruptibly(new Signal(), scheduler.deadlineAfter(TimeUnit.SECONDS.toNanos(10)));
 
         assertTrue(metric("lsm.memtable.size") < 64 << 10);
         assertRows(1000);
@@ -610,6 +666,24 @@ class LsmEngineTest {
 
         assertEquals("0", status("tombstones"));
         assertRows(3020);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE t", "DROP TABLE t"})
+    void reservesDiskSpaceForRemovingData(String sql) throws SQLException {
+        Path reserve = DIRECTORY.resolve("checkpoint/reserve");
+        load(0, 4000);
+        assertFalse(files.exists(reserve));
+        files.setUsableBytes(100 << 20);
+        run("CHECKPOINT");
+        files.setUsableBytes(0);
+        run("INSERT INTO t VALUES (-1)");
+        assertEquals(4 << 20, files.contents(reserve).length);
+
+        run(sql);
+
+        assertFalse(files.exists(reserve));
+        assertEquals(List.of(), runs());
     }
 
     @Test

@@ -283,6 +283,7 @@ final class DatabaseRuntime {
                 replica.close();
             }
             awaitPrepared();
+            publications.awaitTermination();
             closeCheckpointer(journalHealthy);
         } finally {
             try (files) {

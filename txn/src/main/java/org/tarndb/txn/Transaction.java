@@ -293,6 +293,7 @@ public final class Transaction {
     private PendingCommit prepareChanges() {
         context.pipeline.awaitCapacity(context.env.waits());
         context.throttle(state.changes(), state.abortSignal());
+        context.releaseDiskReserveFor(state.changes());
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();

@@ -11,6 +11,7 @@ import static org.tarndb.txn.indexbuild.ManualBuild.Outcome.WAIT;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,10 +19,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.BuildFixture.Writer;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.indexbuild.BuildOptions;
@@ -76,6 +81,26 @@ class UncomputableKeysTest {
             fixture.step(UNCOMPUTABLE_KEY);
             assertBuildFails(fixture, 3);
             fixture.assertRows(1, 1, 2, 2, 3, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void tableCheckReportsInvalidRow(Kind kind) {
+        try (BuildFixture fixture = new BuildFixture(1, 1)) {
+            fixture.start(kind.spec());
+            fixture.finishWith(BuildPhase.DONE);
+            TestDatabase db = fixture.db;
+            DatabaseVersion version = db.database.confirmedVersion();
+            TableVersion data = Objects.requireNonNull(version.table(db.table().id()));
+            DatabaseVersion damaged =
+                    version.withTable(db.table().id(), data.withRows(data.rows().put(db.key(1), db.row(1, 0L))));
+
+            assertEquals(
+                    List.of("OK", "could not evaluate index expression: division by zero"),
+                    TableCheck.check(damaged, db.table(), Cancellation.never()).stream()
+                            .map(CheckResult::status)
+                            .toList());
         }
     }
 

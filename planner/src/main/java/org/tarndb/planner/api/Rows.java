@@ -19,6 +19,11 @@ public interface Rows extends AutoCloseable {
      */
     boolean next();
 
+    /** Returns whether {@link #next} may still read tables, in which case the rows retain their read snapshot. */
+    default boolean isStreaming() {
+        return true;
+    }
+
     boolean isNull(int column);
 
     boolean getBoolean(int column);

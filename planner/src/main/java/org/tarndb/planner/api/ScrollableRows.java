@@ -4,6 +4,11 @@ import org.tarndb.storage.error.TarnException;
 
 /** A complete result whose cursor can move to any row. */
 public interface ScrollableRows extends Rows {
+    @Override
+    default boolean isStreaming() {
+        return false;
+    }
+
     long size();
     /** Moves to a 0-based row index and returns whether that row exists. If not, the cursor stops before the first row or after the last. */
     boolean moveTo(long row);

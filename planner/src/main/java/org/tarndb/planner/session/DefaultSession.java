@@ -332,7 +332,7 @@ public final class DefaultSession implements Session {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
             }
-            if (result == null || result.rows() == null || result.rows() instanceof ScrollableRows) {
+            if (result == null || result.rows() == null || !result.rows().isStreaming()) {
                 pin.close();
             }
             if (result == null || result.rows() == null) {
@@ -340,14 +340,23 @@ public final class DefaultSession implements Session {
             }
         }
         Rows rows = result.rows();
-        if (rows != null && pin != Pin.NONE && !(rows instanceof ScrollableRows)) {
-            rows = new RowsWithCleanup(rows, pin::close, true);
-            result = Result.ofRows(rows);
+        if (rows != null && pin != Pin.NONE && rows.isStreaming()) {
+            context.memory().hold(pin);
+            return Result.ofRows(limitRetainedMemtables(new RowsWithCleanup(rows, context::close, true)));
         }
         // Validating the plan has already opened every table snapshot that the rows will read.
         return rows != null && context.holdsResources()
                 ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
                 : result;
+    }
+
+    /** Reads a result to its end, which releases its read snapshot, if older readers already retain too much heap. */
+    private Rows limitRetainedMemtables(Rows rows) {
+        Database database = engine.database();
+        return database.stores().directory().retainedHeapBytes()
+                        > database.memory().limitBytes()
+                ? materialize(rows, 0)
+                : rows;
     }
 
     /**

@@ -139,8 +139,15 @@ public final class TableCheck {
         checkStructure(indexVersion.entries(), index.codec(), problems);
         if (areReadable(index, indexVersion.entries(), problems)) {
             // Looking up each row's entry would read a block per row, so do that only to describe a mismatch.
-            if (!indexVersion.entries().hasRuns() || !haveSameDigest(index, indexVersion)) {
-                compare(index, indexVersion, problems);
+            try {
+                if (!indexVersion.entries().hasRuns() || !haveSameDigest(index, indexVersion)) {
+                    compare(index, indexVersion, problems);
+                }
+            } catch (TarnException e) {
+                if (!index.isEvaluationError(e) && e.code() != ErrorCode.EXTERNAL_ROUTINE_FAILED) {
+                    throw e;
+                }
+                problems.add("could not evaluate index expression: " + e.primaryMessage());
             }
             if (def.unique()) {
                 findDuplicates(index, indexVersion.entries(), problems);

@@ -48,7 +48,7 @@ public final class StoreMaintenance implements AutoCloseable {
     private static final int LSM_COST_DIVISOR = 4;
 
     /** The disk space that compactions leave for commits. */
-    private static final long RESERVED_BYTES = 8 << 20;
+    private static final long RESERVED_BYTES = 2 << 20;
 
     private final StoreManager stores;
     private final @Nullable CheckpointStore checkpoints;
@@ -157,6 +157,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     private void dump(List<NamedStore> confirmed, long inlineBytes, Runnable pacer) {
         confirmed.forEach(named -> StoreTransitions.advance(named.store()));
+        long bytesBefore = memtableBytes(confirmed);
         dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
         for (NamedStore named : confirmed) {
             if (isLsm(named)
@@ -169,6 +170,14 @@ public final class StoreMaintenance implements AutoCloseable {
         dumpFrozen(confirmed, pacer);
         confirmed.stream().filter(named -> !isLsm(named)).forEach(named -> StoreTransitions.load(named.store()));
         advanceOpenVersions();
+        stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
+    }
+
+    private long memtableBytes(List<NamedStore> confirmed) {
+        return confirmed.stream()
+                .filter(this::isLsm)
+                .mapToLong(named -> named.store().heapBytes())
+                .sum();
     }
 
     private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
@@ -235,6 +244,9 @@ public final class StoreMaintenance implements AutoCloseable {
         });
         Checkpoint checkpoint = Objects.requireNonNull(checkpoints).write(saved, properties);
         savedCopies = copies;
+        if (checkpoint.sizeBytes() > MIN_RECLAIMED_BYTES) {
+            stores.directory().reserve().fillIfSpaceIsLow();
+        }
         measureCheckpoint();
         return checkpoint;
     }

@@ -12,9 +12,14 @@ final class Epochs {
     /** Keeps the counters in separate cache lines. */
     private static final int STRIDE = 16;
 
-    private record Epoch(long number, AtomicIntegerArray pins) {
-        Epoch(long number) {
-            this(number, new AtomicIntegerArray(STRIPES * STRIDE));
+    /** The time between two dumps. Its readers share the memtables that the second dump writes. */
+    private static final class DumpInterval {
+        long heapBytes;
+    }
+
+    private record Epoch(long number, DumpInterval interval, AtomicIntegerArray pins) {
+        Epoch(long number, DumpInterval interval) {
+            this(number, interval, new AtomicIntegerArray(STRIPES * STRIDE));
         }
 
         boolean isDrained() {
@@ -26,7 +31,8 @@ final class Epochs {
     /** Oldest first. Confined to the sweeping thread. */
     private final List<Epoch> ended = new ArrayList<>();
 
-    private volatile Epoch current = new Epoch(0);
+    private volatile Epoch current = new Epoch(0, new DumpInterval());
+    private volatile long retainedHeapBytes;
 
     /** Creates the first epoch. The callback runs when the last pin of an ended epoch is released. */
     Epochs(Runnable onDrained) {
@@ -51,15 +57,38 @@ final class Epochs {
     }
 
     void advance() {
+        advance(current.interval);
+    }
+
+    private void advance(DumpInterval interval) {
         Epoch last = current;
         ended.add(last);
-        current = new Epoch(last.number + 1);
+        current = new Epoch(last.number + 1, interval);
+    }
+
+    void endDumpInterval(long heapBytes) {
+        current.interval.heapBytes = heapBytes;
+        advance(new DumpInterval());
+        removeDrained();
+    }
+
+    long retainedHeapBytes() {
+        return retainedHeapBytes;
     }
 
     /** Returns the oldest epoch that may have pins. */
     long oldest() {
-        ended.removeIf(Epoch::isDrained);
+        removeDrained();
         return ended.isEmpty() ? current() : ended.get(0).number;
+    }
+
+    private void removeDrained() {
+        ended.removeIf(Epoch::isDrained);
+        retainedHeapBytes = ended.stream()
+                .map(Epoch::interval)
+                .distinct()
+                .mapToLong(interval -> interval.heapBytes)
+                .sum();
     }
 
     private final class CountedPin implements Pin {

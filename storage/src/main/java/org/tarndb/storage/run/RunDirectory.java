@@ -153,6 +153,22 @@ public final class RunDirectory {
         return epochs.pin();
     }
 
+    public DiskReserve reserve() {
+        return new DiskReserve(files, path);
+    }
+
+    /** Records the heap size of memtables that have just been dumped. Only the sweeping thread may call this. */
+    public void onDump(long heapBytes) {
+        if (heapBytes > 0) {
+            epochs.endDumpInterval(heapBytes);
+        }
+    }
+
+    /** Estimates the heap size of the dumped memtables that the holders of pins retain, as of the last sweep. */
+    public long retainedHeapBytes() {
+        return epochs.retainedHeapBytes();
+    }
+
     /** Sets the callback that reports that a sweep may make progress. It must not block. */
     public void onSweepDue(Runnable callback) {
         sweeper = callback;
@@ -169,7 +185,7 @@ public final class RunDirectory {
      * @param roots returns the runs of all versions that a new reader can obtain, and of the checkpoint
      */
     public void sweep(Supplier<Set<Run>> roots) {
-        for (boolean again = !registered.isEmpty(); again; ) {
+        for (boolean again = !registered.isEmpty() || retainedHeapBytes() > 0; again; ) {
             // In this order, a run that is installed concurrently is either pinned or found among the roots.
             long oldestEpoch = epochs.oldest();
             Set<RunFile> unreferenced = new LinkedHashSet<>(registered.values());

@@ -1,6 +1,7 @@
 package org.tarndb.txn.memory;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 
 /** The memory and temporary files of one statement. A statement that needs little memory never touches shared state. Not thread-safe. */
@@ -26,6 +27,11 @@ public final class QueryMemory implements AutoCloseable {
     /** Returns the location for the statement's temporary files. */
     public SortFiles files() {
         return usage().group;
+    }
+
+    /** Takes ownership of the statement's pin, so that it is released even if the result is never closed. */
+    public void hold(Pin pin) {
+        usage().pin = pin;
     }
 
     SessionMemory.Usage usage() {

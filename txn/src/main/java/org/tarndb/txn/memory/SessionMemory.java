@@ -2,16 +2,17 @@ package org.tarndb.txn.memory;
 
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 
 /** A session's access to the memory pool and to temporary files. It reclaims both from results that the application never closes. Not thread-safe. */
 public final class SessionMemory implements AutoCloseable {
     private final MemoryAccount account;
     private final SortFiles files;
-    private final Set<Usage> active = new HashSet<>();
+    private final Set<Usage> active = ConcurrentHashMap.newKeySet();
     private final ReferenceQueue<QueryMemory> abandoned = new ReferenceQueue<>();
     private long operatorLimitBytes;
 
@@ -50,6 +51,7 @@ public final class SessionMemory implements AutoCloseable {
         final SortFiles group = files.newGroup(this::onSpill);
         long bytes;
         long peakBytes;
+        Pin pin = Pin.NONE;
         long spilledBytes;
         private boolean released;
 
@@ -73,6 +75,7 @@ public final class SessionMemory implements AutoCloseable {
         void release() {
             add(-bytes);
             released = true;
+            pin.close();
             group.deleteAll();
             active.remove(this);
         }

@@ -347,6 +347,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private void compactStep() {
         if (maintenance.compactStep()) {
             maintenance.refreshManifest();
+            maintenance.sweep(); // The next piece of output reuses the space of the replaced runs.
             backoffNanos = 0;
             succeeded();
             wake();

@@ -50,7 +50,8 @@ public final class Recovery {
      * @param beforeReplay runs before the first record, once the journal is known to continue the checkpoint
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
-    public static RecoveredState run(Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts, Runnable beforeReplay) {
+    public static RecoveredState run(
+            Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts, Runnable beforeReplay) {
         Optional<Checkpoint> newest = maintenance.latestCheckpoint();
         CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
         DatabaseVersion version = newest.isPresent()

@@ -18,8 +18,12 @@ import org.tarndb.txn.status.TransactionId;
 /** The execution of journal records, by recovery and by followers. */
 public final class Replay {
     /** Resource failures and damaged runs, which do not indicate a corrupted record. */
-    private static final Set<ErrorCode> STORAGE_FAILURES =
-            EnumSet.of(ErrorCode.FILE_CORRUPTED, ErrorCode.DISK_FULL, ErrorCode.TOO_MANY_OPEN_FILES, ErrorCode.IO_ERROR, ErrorCode.OUT_OF_MEMORY);
+    private static final Set<ErrorCode> STORAGE_FAILURES = EnumSet.of(
+            ErrorCode.FILE_CORRUPTED,
+            ErrorCode.DISK_FULL,
+            ErrorCode.TOO_MANY_OPEN_FILES,
+            ErrorCode.IO_ERROR,
+            ErrorCode.OUT_OF_MEMORY);
 
     /** The version that a record produced, and its transaction, if any. */
     public record Commit(DatabaseVersion version, @Nullable TransactionId id) {}

@@ -22,6 +22,7 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
 public final class LeaderPublications implements PublicationService {
     private final Function<UUID, PublicationService> factory;
     private volatile @Nullable PublicationService running;
+    private volatile @Nullable PublicationService stopped;
 
     /** @param factory creates a service that publishes under a database ID */
     public LeaderPublications(Function<UUID, PublicationService> factory) {
@@ -73,6 +74,15 @@ public final class LeaderPublications implements PublicationService {
         running = null;
         if (service != null) {
             service.close();
+            stopped = service;
+        }
+    }
+
+    @Override
+    public void awaitTermination() {
+        PublicationService service = stopped;
+        if (service != null) {
+            service.awaitTermination();
         }
     }
 }

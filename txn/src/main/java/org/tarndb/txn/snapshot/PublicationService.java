@@ -74,4 +74,7 @@ public interface PublicationService extends AutoCloseable {
     /** Cancels all publications without waiting for store requests that are in flight. */
     @Override
     default void close() {}
+
+    /** Waits for the threads to end after {@link #close}. Gives up after a few seconds if a store does not respond. */
+    default void awaitTermination() {}
 }

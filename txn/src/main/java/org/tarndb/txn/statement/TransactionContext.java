@@ -17,6 +17,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockTable;
@@ -99,11 +100,27 @@ public final class TransactionContext {
         Catalog catalog = changes.applyTo(pipeline.tip().catalog());
         for (int i = 0; i < changes.writeSet().tableCount(); i++) {
             TableDef table = catalog.table(changes.writeSet().tableId(i));
-            if (table != null && stores.engineOf(table) == TableEngine.LSM && !changes.writeSet().changes(i).isEmpty()) {
+            if (table != null
+                    && stores.engineOf(table) == TableEngine.LSM
+                    && !changes.writeSet().changes(i).isEmpty()) {
                 throttle.await(changes.bytes(), true, cancellation);
                 return;
             }
         }
+    }
+
+    /** Makes room on a full disk for a commit that drops or truncates data. */
+    public void releaseDiskReserveFor(Changes changes) {
+        if (scheduler instanceof Checkpointer && (changes.writeSet().hasTruncations() || dropsData(changes))) {
+            stores.directory().reserve().releaseIfFull();
+        }
+    }
+
+    private static boolean dropsData(Changes changes) {
+        return !changes.catalogChanges().isEmpty()
+                && changes.catalogChanges().stream()
+                        .anyMatch(change ->
+                                change instanceof CatalogChange.DropTable || change instanceof CatalogChange.DropIndex);
     }
 
     /** Waits until a follower may apply more commits. Never times out, and outlasts failed dumps. */

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublicationService.Source;
@@ -33,11 +35,14 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
  * changes. Thread-safe.
  */
 public final class PublicationScheduler implements PublicationService {
+    private static final long TERMINATION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final String database;
     private final Env env;
     private final Source source;
     private final PublicationBackend backend;
     private final Publisher publisher;
+    private final Queue<Threads.Handle> threads = new ConcurrentLinkedQueue<>();
 
     @GuardedBy("this")
     private final Map<Long, PublicationWorker> workers = new TreeMap<>();
@@ -83,7 +88,7 @@ public final class PublicationScheduler implements PublicationService {
 
     private void supervise() {
         try {
-            env.threads().start("tarn-publications of " + database, this::run);
+            threads.add(env.threads().start("tarn-publications of " + database, this::run));
             supervised = true;
         } catch (OutOfMemoryError e) {
             supervised = false; // do not fail the commit; the next commit retries
@@ -92,13 +97,8 @@ public final class PublicationScheduler implements PublicationService {
 
     private void run() {
         while (!closed) {
-            Signal signal = changed;
-            if (signal.isSet()) {
-                changed = new Signal(); // reset before draining so that no wakeup is lost
-            } else {
-                env.waits().awaitUninterruptibly(signal);
-                continue;
-            }
+            env.waits().awaitUninterruptibly(changed);
+            changed = new Signal(); // reset before draining so that no wakeup is lost
             for (Catalog catalog; (catalog = catalogs.poll()) != null; ) {
                 reconcile(catalog);
             }
@@ -120,7 +120,8 @@ public final class PublicationScheduler implements PublicationService {
             if (worker == null) {
                 worker = new PublicationWorker(source, backend, publisher, publication, tables);
                 workers.put(publication.id(), worker);
-                worker.start(database, this::onWorkerExit);
+                threads.removeIf(thread -> thread.ended().isSet());
+                threads.add(worker.start(database, this::onWorkerExit));
             } else {
                 worker.change(publication, tables);
             }
@@ -167,5 +168,11 @@ public final class PublicationScheduler implements PublicationService {
             dropping.clear();
         }
         changed.set();
+    }
+
+    @Override
+    public void awaitTermination() {
+        long deadlineNanos = env.clock().deadlineAfter(TERMINATION_NANOS);
+        threads.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended(), deadlineNanos));
     }
 }

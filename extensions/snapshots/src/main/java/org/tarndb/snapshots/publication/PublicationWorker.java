@@ -17,6 +17,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -100,8 +101,8 @@ final class PublicationWorker {
     }
 
     /** Starts the thread, which calls {@code onExit} just before it exits. */
-    void start(String database, Consumer<PublicationWorker> onExit) {
-        env.threads().start("tarn-publication-" + definition().name() + " of " + database, () -> {
+    Threads.Handle start(String database, Consumer<PublicationWorker> onExit) {
+        return env.threads().start("tarn-publication-" + definition().name() + " of " + database, () -> {
             run();
             onExit.accept(this);
         });

@@ -494,11 +494,21 @@ class PublicationSchedulerTest {
     }
 
     @Test
-    void closeDoesNotWaitForStore() {
+    void terminationWaitsForThreads() {
+        define(everyMinute(false));
+        publications.close();
+        publications.awaitTermination();
+        assertTrue(scheduler.background("tarn-publication-p").isIdle());
+        assertTrue(scheduler.background("tarn-publications").isIdle());
+    }
+
+    @Test
+    void closeGivesUpOnUnresponsiveStore() {
         Signal gate = new Signal();
         backend.gate = gate;
         define(everyMinute(false));
         publications.close();
+        publications.awaitTermination();
         assertFalse(gate.isSet(), "the store has not answered, and close has returned");
         gate.set();
         scheduler.runUntilIdle();

@@ -190,6 +190,11 @@ public final class PointQuery implements QueryPlan {
             return row != null;
         }
 
+        @Override
+        public boolean isStreaming() {
+            return false;
+        }
+
         private byte[] current() {
             byte[] bytes = row;
             if (bytes == null || !started) {

@@ -105,7 +105,7 @@ public record Window(Plan input, List<Integer> partition, List<SortKey> order, L
         private CallEvaluator newEvaluator(WindowCall call) {
             FrameBounds frames = new FrameBounds(call.frame(), partition, plan, context);
             return call.aggregate() == null
-                    ? new WindowEvaluator(call, partition, frames, context.cancellation())
+                    ? new WindowEvaluator(call, partition, frames, context)
                     : new FrameAggregate(call.aggregate(), plan.input.outputTypes(), partition, frames, context);
         }
 

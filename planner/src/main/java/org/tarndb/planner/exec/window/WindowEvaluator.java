@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.window;
 
+import java.util.List;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
@@ -16,9 +18,11 @@ final class WindowEvaluator implements CallEvaluator {
     private final WindowPartition partition;
     private final FrameBounds frames;
     private final Cancellation cancellation;
+    private final CountedRows counted;
 
-    WindowEvaluator(WindowCall call, WindowPartition partition, FrameBounds frames, Cancellation cancellation) {
-        this.cancellation = cancellation;
+    WindowEvaluator(WindowCall call, WindowPartition partition, FrameBounds frames, ExecutionContext context) {
+        this.cancellation = context.cancellation();
+        this.counted = new CountedRows(call, partition, context);
         this.call = call;
         this.partition = partition;
         this.frames = frames;
@@ -27,6 +31,9 @@ final class WindowEvaluator implements CallEvaluator {
     @Override
     public void evaluate(int row, ColumnVector destination, int position) {
         cancellation.throwIfCancelled();
+        if (row == 0) {
+            counted.load();
+        }
         switch (call.function()) {
             case ROW_NUMBER -> setLong(destination, position, row + 1L);
             case RANK -> setLong(destination, position, rank(row));
@@ -112,7 +119,7 @@ final class WindowEvaluator implements CallEvaluator {
             }
             distance = ((Number) value).longValue();
         }
-        int found = call.ignoreNulls() ? skipNulls(row, direction, distance) : offsetRow(row, direction, distance);
+        int found = offsetRow(row, direction, distance);
         if (found == NO_ROW && call.arguments().size() > 2) {
             destination.copy(position, partition.vector(row, argument(2)), partition.position(row));
         } else {
@@ -121,23 +128,12 @@ final class WindowEvaluator implements CallEvaluator {
     }
 
     private int offsetRow(int row, int direction, long distance) {
-        boolean outOfRange = distance > partition.size() || distance < -partition.size();
-        long target = row + direction * distance;
-        return outOfRange || target < 0 || target >= partition.size() ? NO_ROW : (int) target;
-    }
-
-    private int skipNulls(int row, int direction, long distance) {
-        long remaining = Math.abs(Math.max(distance, -Integer.MAX_VALUE));
-        int step = distance < 0 ? -direction : direction;
-        int candidate = row;
-        while (remaining > 0) {
-            candidate += step;
-            if (candidate < 0 || candidate >= partition.size()) {
-                return NO_ROW;
-            }
-            remaining -= partition.isNull(candidate, argument(0)) ? 0 : 1;
+        long offset = direction * Math.max(-Integer.MAX_VALUE, Math.min(Integer.MAX_VALUE, distance));
+        if (offset == 0) {
+            return row;
         }
-        return candidate;
+        long target = offset + (offset < 0 ? counted.before(row) : counted.before(row + 1) - 1);
+        return target < 0 || target >= counted.size() ? NO_ROW : counted.row((int) target);
     }
 
     private void nthValue(int row, ColumnVector destination, int position) {
@@ -151,29 +147,47 @@ final class WindowEvaluator implements CallEvaluator {
 
     /** Returns the nth row of the frame, skipping rows removed by EXCLUDE or IGNORE NULLS. */
     private int nth(int row, long n) {
-        if (!frames.hasExclusion() && !call.ignoreNulls()) {
-            int start = frames.start(row);
-            return n <= frames.end(row) - start ? (int) (start + n - 1) : NO_ROW;
-        }
         long remaining = n;
-        for (int candidate = frames.start(row), end = frames.end(row); candidate < end; candidate++) {
-            if (isEligible(row, candidate) && --remaining == 0) {
-                return candidate;
+        for (Span span : spans(row)) {
+            if (remaining <= span.size) {
+                return counted.row((int) (span.first + remaining - 1));
             }
+            remaining -= span.size;
         }
         return NO_ROW;
     }
 
     private int last(int row) {
-        for (int candidate = frames.end(row) - 1, start = frames.start(row); candidate >= start; candidate--) {
-            if (isEligible(row, candidate)) {
-                return candidate;
-            }
+        int last = NO_ROW;
+        for (Span span : spans(row)) {
+            last = span.size > 0 ? span.first + span.size - 1 : last;
         }
-        return NO_ROW;
+        return last == NO_ROW ? NO_ROW : counted.row(last);
     }
 
-    private boolean isEligible(int row, int candidate) {
-        return !frames.excludes(row, candidate) && !(call.ignoreNulls() && partition.isNull(candidate, argument(0)));
+    /** A sequence of consecutive counted rows. */
+    private record Span(int first, int size) {}
+
+    /** Returns the parts of a row's frame in order. EXCLUDE TIES leaves the current row between two gaps. */
+    private List<Span> spans(int row) {
+        int from = frames.start(row);
+        int to = frames.end(row);
+        if (!frames.hasExclusion()) {
+            return List.of(span(from, to));
+        }
+        return List.of(
+                span(from, Math.min(to, frames.exclusionStart(row))),
+                span(Math.max(from, row), Math.min(to, frames.excludes(row, row) ? row : row + 1)),
+                span(Math.max(from, frames.exclusionEnd(row)), to));
+    }
+
+    private Span span(int from, int to) {
+        int first = counted.before(from);
+        return new Span(first, Math.max(0, counted.before(to) - first));
+    }
+
+    @Override
+    public void release() {
+        counted.close();
     }
 }

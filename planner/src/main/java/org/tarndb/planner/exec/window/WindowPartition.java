@@ -103,7 +103,7 @@ final class WindowPartition implements AutoCloseable {
         return groupStart(group + 1);
     }
 
-    private static int number(RowSpool spool, int row, int column) {
+    static int number(RowSpool spool, int row, int column) {
         RowSpool.Page page = spool.page(row);
         return (int) ((LongVector) page.rows().column(column)).values()[page.position(row)];
     }
