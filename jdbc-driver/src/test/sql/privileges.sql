@@ -237,3 +237,38 @@ DELETE FROM app.own;
 RESET ROLE;
 DROP OWNED BY carol;
 DROP USER carol, robert;
+
+-- Naming a type requires USAGE on its schema, but using a column, default or view of that type does not
+CREATE USER dave;
+CREATE SCHEMA hidden;
+CREATE TYPE hidden.mood AS ENUM ('ok');
+CREATE TABLE moods (m hidden.mood DEFAULT 'ok'::hidden.mood CHECK (m = 'ok'::hidden.mood));
+CREATE VIEW good_moods AS SELECT m FROM moods WHERE m = 'ok'::hidden.mood;
+GRANT ALL ON moods, good_moods TO dave;
+GRANT USAGE ON SCHEMA hidden TO dave;
+SET ROLE dave;
+SELECT 'ok'::hidden.mood;
+--> ok
+RESET ROLE;
+REVOKE USAGE ON SCHEMA hidden FROM dave;
+SELECT 'ok'::hidden.mood;
+--> ok
+SET ROLE dave;
+SELECT 'ok'::hidden.mood;
+--> ERROR 42501
+SELECT CAST(NULL AS hidden.mood[]);
+--> ERROR 42501
+SELECT hidden.mood 'ok';
+--> ERROR 42501
+PREPARE with_mood (hidden.mood) AS SELECT 1;
+--> ERROR 42501
+CREATE TEMPORARY TABLE own_moods (m hidden.mood);
+--> ERROR 42501
+INSERT INTO moods VALUES (DEFAULT), ('ok');
+--> COUNT 2
+SELECT * FROM good_moods;
+--> ok
+--> ok
+RESET ROLE;
+DROP OWNED BY dave;
+DROP USER dave;

@@ -180,6 +180,7 @@ class TransactionStatusTest {
         String url = "jdbc:tarn:" + directory.resolve("db");
         String committed;
         String rolledBack;
+        String empty;
         try (Connection connection = DriverManager.getConnection(url)) {
             run(connection, "CREATE TABLE t (id INT PRIMARY KEY)");
             connection.setAutoCommit(false);
@@ -189,10 +190,13 @@ class TransactionStatusTest {
             run(connection, "INSERT INTO t VALUES (2)");
             rolledBack = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
             connection.rollback();
+            empty = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));
+            connection.commit();
         }
         for (int i = 0; i < 3; i++) {
             try (Connection connection = DriverManager.getConnection(url)) {
                 assertEquals("committed", status(connection, committed));
+                assertEquals("committed", status(connection, empty));
                 assertEquals("rolled back", status(connection, rolledBack));
                 run(connection, "BEGIN");
                 String fresh = String.valueOf(queryValue(connection, "SELECT tarn_transaction_id()"));

@@ -38,6 +38,7 @@ public final class Transaction {
     private Durability durability = Durability.DEFAULT;
 
     private boolean registered;
+    private boolean journalsOutcome;
     private boolean writing;
     private boolean active = true;
 
@@ -69,6 +70,16 @@ public final class Transaction {
                 context.pipeline.unregister(state);
             }
         }
+    }
+
+    /**
+     * Registers the transaction and returns its ID for a client that may ask for the outcome. The commit is then journaled
+     * even without changes, unless the transaction is read-only or began on a follower.
+     */
+    public TransactionId discloseId() {
+        register();
+        journalsOutcome = !isReadOnly() && id().epoch() != TransactionId.FOLLOWER_EPOCH;
+        return id();
     }
 
     public IsolationLevel isolation() {
@@ -270,7 +281,7 @@ public final class Transaction {
     }
 
     private @Nullable PendingCommit prepareAndFlush() {
-        boolean changed = hasChanges();
+        boolean changed = hasChanges() || journalsOutcome;
         try {
             return prepare();
         } finally {
@@ -283,7 +294,12 @@ public final class Transaction {
     private @Nullable PendingCommit prepare() {
         try {
             checkDeferredConstraints();
-            return state.changes().isEmpty() ? lastPendingRead() : prepareChanges();
+            if (hasChanges()) {
+                return prepareChanges();
+            }
+            return journalsOutcome
+                    ? context.pipeline.prepare(state.changes(), durability, state, null, catalog())
+                    : lastPendingRead();
         } finally {
             end();
         }

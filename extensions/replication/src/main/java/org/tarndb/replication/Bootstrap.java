@@ -44,7 +44,14 @@ final class Bootstrap {
             throw mismatch("only the first node in peers can start a cluster from an existing database");
         }
         if (config.options.lostCluster().isEmpty()) {
-            survey().contacts.forEach(this::validate);
+            List<Contact> contacts = survey().contacts;
+            // If this node's cluster has a leader, any mismatch is the fault of the peer.
+            if (position == null
+                    || contacts.stream()
+                            .noneMatch(contact ->
+                                    contact.report.isLeader() && contact.cluster.equals(position.clusterId()))) {
+                contacts.forEach(this::validate);
+            }
         }
     }
 
@@ -154,7 +161,10 @@ final class Bootstrap {
         }
     }
 
-    /** Founds a cluster of this node alone, if the options declare its cluster lost. */
+    /**
+     * Recovers from the loss of the majority if {@code recover_cluster} names this node's cluster. The node applies its
+     * whole log and becomes the only member of a new cluster.
+     */
     void recoverIfRequested() {
         String lost = config.options.lostCluster();
         LogPosition position = replica.position();

@@ -13,6 +13,9 @@ import org.tarndb.storage.error.TarnException;
 
 /** Waiting for asynchronous operations and reporting their failures. */
 final class Calls {
+    /** The text with which Netty precedes messages such as "Connection refused". */
+    private static final String SYSTEM_CALL_PREFIX = "^\\w+\\(\\.\\.\\) failed[^:]*: ";
+
     private Calls() {}
 
     /**
@@ -61,6 +64,6 @@ final class Calls {
                 ? describe(cause)
                 : error instanceof TimeoutException
                         ? "timed out"
-                        : Objects.toString(error.getMessage(), error.toString());
+                        : Objects.toString(error.getMessage(), error.toString()).replaceFirst(SYSTEM_CALL_PREFIX, "");
     }
 }

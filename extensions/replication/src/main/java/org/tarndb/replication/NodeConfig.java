@@ -155,6 +155,11 @@ final class NodeConfig {
         // A follower checks for silence once per timeout, so it starts an election within two of them.
         Rpc.setTimeoutMin(properties, election.multiply(2.0 / 3));
         Rpc.setTimeoutMax(properties, election);
+        // A long timeout need not delay the start. The pre-vote keeps an early candidate from deposing a leader.
+        TimeDuration first =
+                TimeDuration.min(election, TimeDuration.max(TimeDuration.ONE_SECOND, election.multiply(0.25)));
+        Rpc.setFirstElectionTimeoutMin(properties, first.multiply(2.0 / 3));
+        Rpc.setFirstElectionTimeoutMax(properties, first);
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, election.multiply(2));
         RaftServerConfigKeys.setStagingTimeout(properties, election.multiply(10));
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.ONE_SECOND);

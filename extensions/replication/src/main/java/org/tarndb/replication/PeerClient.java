@@ -63,7 +63,7 @@ final class PeerClient implements AutoCloseable {
         }
     }
 
-    /** Sends a request and returns its reply. Throws FILE_FORMAT_UNKNOWN if the peer uses another protocol version. */
+    /** Sends a request and returns its reply. A peer with another protocol version counts as unreachable. */
     ByteReader call(Member peer, UUID cluster, PeerService.Request request) throws IOException {
         byte[] body = new ByteWriter()
                 .putByte(PeerService.VERSION)
@@ -81,7 +81,11 @@ final class PeerClient implements AutoCloseable {
                         .setMessage(Message.valueOf(ByteString.copyFrom(body)))
                         .build());
         ByteReader reader = new ByteReader(reply.getMessage().getContent().toByteArray(), "reply of " + peer);
-        reader.requireVersion(PeerService.VERSION);
+        int version = reader.getByte();
+        if (version != PeerService.VERSION) {
+            throw new IOException("incompatible Tarn release: the peer uses protocol version " + version
+                    + ", but this node uses version " + PeerService.VERSION);
+        }
         if (!reader.getBoolean()) {
             throw new IOException(reader.getString());
         }

@@ -64,6 +64,15 @@ final class PeerMonitor {
                 : -1;
     }
 
+    /** Returns whether a peer is the leader and does not count a node among the members. */
+    boolean leaderExcludes(Member node) {
+        return answers.values().stream()
+                .anyMatch(answer -> answer.report != null
+                        && answer.report.isLeader()
+                        && answer.report.members().stream()
+                                .noneMatch(member -> member.name().equals(node.name())));
+    }
+
     NodeStatus status(Member peer) {
         Answer answer = answers.get(peer.name());
         return answer != null && answer.report != null

@@ -217,7 +217,8 @@ final class RaftNode implements AutoCloseable {
         if (replica.leaderTerm() >= 0) {
             return NodeStatus.Role.LEADER;
         }
-        if (!isAmong(members())) {
+        // A removed node does not always receive the entry that removes it.
+        if (!isAmong(members()) || peers.leaderExcludes(self)) {
             return NodeStatus.Role.JOINING;
         }
         return division.getInfo().isFollower() ? NodeStatus.Role.FOLLOWER : NodeStatus.Role.CANDIDATE;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
@@ -14,6 +15,9 @@ import org.tarndb.txn.cluster.NodeStatus;
 
 /** The status and administration of a cluster. */
 record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
+    /** The time that a new node has to start its JVM and contact the leader. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     @Override
     public @Nullable UUID id() {
         return log.id();
@@ -37,10 +41,9 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
         });
     }
 
-    /** Waits while a node is copying the database, and for a few election timeouts otherwise. */
+    /** Waits until a node has started and copied the database. The copy has no time limit. */
     private void awaitJoined(RaftNode leader, Member member, Cancellation cancellation) throws IOException {
-        long deadline = System.nanoTime()
-                + 5 * context.config().options.electionTimeout().toNanos();
+        long deadline = System.nanoTime() + START_NANOS;
         while (true) {
             context.replica().requireLeader();
             try {

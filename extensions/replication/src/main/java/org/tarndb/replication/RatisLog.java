@@ -288,6 +288,7 @@ final class RatisLog implements ReplicatedLog {
             stopNode("");
             executor.shutdownNow();
             client.close();
+            RatisTimers.release();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -20,9 +20,17 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.TimeoutExecutor;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -55,6 +63,14 @@ class ClusterTest {
         }
     }
 
+    private void awaitBuildOnAllNodes(String observer, String condition) throws Exception {
+        cluster.await(() -> cluster.run(
+                        observer,
+                        "SELECT node FROM information_schema.tarn_index_build_nodes WHERE " + condition
+                                + " ORDER BY node")
+                .equals("a,b,c"));
+    }
+
     private void assertRejected(String name, String properties, String message) {
         assertFails("08001", message, () -> once(cluster.url(name) + properties, "SELECT 1"));
     }
@@ -84,9 +100,17 @@ class ClusterTest {
         assertFails("42P01", "scratch", () -> cluster.run(follower, "TABLE scratch"));
         assertFails(
                 "42501", "cluster", () -> once(cluster.url(leader), "SET ROLE ann; SELECT tarn_cluster_transfer('a')"));
-
+        cluster.run(leader, "BEGIN");
+        String unchanged = cluster.run(leader, "SELECT tarn_transaction_id()");
+        cluster.run(leader, "COMMIT");
+        cluster.run(leader, "CREATE TABLE big AS SELECT n FROM generate_series(1, 5000) n");
+        cluster.run(leader, "CREATE UNIQUE INDEX slow ON big (n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        awaitBuildOnAllNodes(follower, "rows_done < rows_total AND is_built = 'NO'");
         cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
         assertEquals(follower, cluster.leader());
+        assertEquals("committed", cluster.run(follower, "SELECT tarn_transaction_status('" + unchanged + "')"));
+        cluster.run(follower, "ALTER INDEX slow SET (max_rows_per_second = DEFAULT)");
+        awaitBuildOnAllNodes(follower, "is_built = 'YES'");
         assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
         cluster.run(follower, "BACKUP TO '" + directory.resolve("copy") + "'");
         once(cluster.url("copy"), "DELETE FROM t");
@@ -148,6 +172,7 @@ class ClusterTest {
         cluster.start("d", follower + "d", options);
         cluster.run(leader, "SELECT tarn_cluster_add('d', '" + cluster.address("d") + "')");
         cluster.run(leader, "SELECT tarn_cluster_remove('" + other + "')");
+        cluster.awaitLocal(other, "role = 'JOINING'");
         cluster.stop(other);
         cluster.stop(leader);
         cluster.run(cluster.leader(), "DELETE FROM t WHERE id > 7");
@@ -167,7 +192,7 @@ class ClusterTest {
         String follower = cluster.followers().get(0);
         String lake = "'" + directory.resolve("lake") + "'";
         String url = "jdbc:postgresql://" + cluster.address("sql a") + "," + cluster.address("sql b")
-                + "/tarn?user=tarn&password=secret&targetServerType=primary";
+                + "/tarn?user=tarn&password=secret&targetServerType=primary&hostRecheckSeconds=0";
         try (HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl(url);
             pool.setMaximumPoolSize(1);
@@ -221,10 +246,49 @@ class ClusterTest {
         assertFails("57P03", "quorum", () -> cluster.run("b", "BACKUP TO '" + directory.resolve("copy") + "'"));
     }
 
+    @Test
+    void incompatiblePeerBlocksJoiningButNotRestarting() throws Exception {
+        cluster.run(cluster.startAll("a", PATIENT), "CREATE TABLE t AS SELECT 1");
+        cluster.stop("a");
+        BaseStateMachine newerRelease = new BaseStateMachine() {
+            @Override
+            public CompletableFuture<Message> query(Message request) {
+                return CompletableFuture.completedFuture(Message.valueOf(Character.toString(PeerService.VERSION + 1)));
+            }
+        };
+        RaftGroup group = RaftGroup.valueOf(RaftGroupId.randomId(), new Member("b", cluster.address("b")).toPeer());
+        try (RaftServer b = startPeer("b", group, newerRelease)) {
+            cluster.start("c", "cb", "");
+            cluster.awaitLocal("c", "cluster_id IS NULL AND error LIKE '%incompatible Tarn release%'");
+            cluster.start("a", "ab", PATIENT);
+            assertEquals("1", cluster.run("a", "TABLE t"));
+        }
+    }
+
+    @Test
+    void closingReleasesTimerThreads() throws Exception {
+        // Start with new timers, which have no pending tasks of other tests.
+        RatisTimers.release();
+        CompletableFuture<Thread> timer = new CompletableFuture<>();
+        TimeoutExecutor.getInstance()
+                .onTimeout(
+                        TimeDuration.ZERO, () -> timer.complete(Thread.currentThread()), timer::completeExceptionally);
+        cluster.start("a", "ab", "");
+        cluster.stop("a");
+        cluster.await(() -> {
+            System.gc();
+            return !timer.get().isAlive();
+        });
+    }
+
     private RaftServer startEmptyPeer(String name) {
+        return startPeer(name, null, new BaseStateMachine());
+    }
+
+    private RaftServer startPeer(String name, @Nullable RaftGroup group, BaseStateMachine machine) {
         ClusterOptions options = new ClusterOptions(
                 name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
-        return new NodeConfig(directory, options).startServer(directory.resolve("empty"), null, new BaseStateMachine());
+        return new NodeConfig(directory, options).startServer(directory.resolve("peer"), group, machine);
     }
 
     @Test
@@ -282,8 +346,12 @@ class ClusterTest {
         String id = cluster.local(survivor, "cluster_id");
         cluster.run(survivor, "BEGIN; INSERT INTO t VALUES (2)");
         String transaction = cluster.run(survivor, "SELECT tarn_transaction_id()");
-        cluster.stop(lost);
+        cluster.awaitRole(survivor, lost, "FOLLOWER");
+        // The commit must start before the leader steps down, and closing a node can take longer than that.
+        Future<Void> stopped = cluster.beginStop(lost);
+        cluster.awaitRole(survivor, lost, "UNREACHABLE");
         assertFails("08007", transaction, () -> cluster.run(survivor, "COMMIT"));
+        stopped.get();
         cluster.run(survivor, "SET statement_timeout = 200");
         assertFails("57014", "timeout", () -> cluster.run(survivor, "TABLE t"));
         cluster.run(survivor, "RESET statement_timeout; SET read_consistency = stale");

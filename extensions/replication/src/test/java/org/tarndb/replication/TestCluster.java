@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -20,10 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.function.Executable;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Nodes in this JVM that communicate over loopback. Each stays open through one connection. */
 final class TestCluster implements AutoCloseable {
@@ -37,8 +39,8 @@ final class TestCluster implements AutoCloseable {
 
     String address(String name) {
         return addresses.computeIfAbsent(name, key -> {
-            try (ServerSocket socket = new ServerSocket(0)) {
-                return "127.0.0.1:" + socket.getLocalPort();
+            try {
+                return "127.0.0.1:" + ExternalPrograms.freePort();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -51,7 +53,8 @@ final class TestCluster implements AutoCloseable {
 
     /** Returns the properties of a node, given the one-letter names of its peers. */
     String properties(String node, String peers) {
-        return ";election_timeout=2s;node=" + node + ";peers="
+        // The tests assume that a busy machine causes no election, which cannot happen to a single node.
+        return ";election_timeout=" + (peers.length() == 1 ? "1s" : "4s") + ";node=" + node + ";peers="
                 + peers.chars()
                         .mapToObj(Character::toString)
                         .map(peer -> peer + "=" + address(peer))
@@ -75,6 +78,23 @@ final class TestCluster implements AutoCloseable {
 
     void stop(String node) throws SQLException {
         Objects.requireNonNull(running.remove(node)).close();
+    }
+
+    /** Stops a node in the background. */
+    Future<Void> beginStop(String node) {
+        Connection connection = Objects.requireNonNull(running.remove(node));
+        FutureTask<Void> task = new FutureTask<>(() -> {
+            connection.close();
+            return null;
+        });
+        new Thread(task, "stop " + node).start();
+        return task;
+    }
+
+    /** Waits until an observer reports a role for another node. */
+    void awaitRole(String observer, String node, String role) throws Exception {
+        await(() -> run(observer, "SELECT role FROM information_schema.tarn_cluster WHERE node = '" + node + "'")
+                .equals(role));
     }
 
     String leader() throws Exception {

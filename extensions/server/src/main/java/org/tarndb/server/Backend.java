@@ -60,6 +60,7 @@ final class Backend {
             // The error cannot reach the client, which still sees the connection close.
         } finally {
             transport.in().release();
+            transport.out().release();
             ended.set();
         }
     }

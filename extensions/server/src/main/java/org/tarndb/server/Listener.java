@@ -45,7 +45,10 @@ final class Listener implements Server {
     private final ServerSocket socket;
     private final Session trusted;
     private final InitialPassword password;
-    private final MessageMemory memory = new MessageMemory(Runtime.getRuntime().maxMemory() / 8);
+    private final MessageMemory incoming =
+            new MessageMemory(Runtime.getRuntime().maxMemory() / 8);
+    private final MessageMemory outgoing =
+            new MessageMemory(Runtime.getRuntime().maxMemory() / 4);
     private final Set<Backend> backends = ConcurrentHashMap.newKeySet();
     private final List<Threads.Handle> threads = new ArrayList<>();
     private final Signal closing = new Signal();
@@ -130,7 +133,7 @@ final class Listener implements Server {
     private void accept(Socket client) throws IOException {
         Backend backend = null;
         try {
-            backend = new Backend(this, new Transport(client, memory));
+            backend = new Backend(this, new Transport(client, incoming, outgoing));
             register(backend);
             startThread("connection " + client.getPort(), backend::run);
         } catch (IOException | OutOfMemoryError e) {

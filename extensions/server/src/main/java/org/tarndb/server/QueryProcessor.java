@@ -200,7 +200,7 @@ final class QueryProcessor {
     }
 
     private String runSimple(String sql, boolean last) throws IOException {
-        NamedStatement statement = remote.parse("", sql, new int[0]);
+        NamedStatement statement = ParseQueue.parse(remote, "", sql, new int[0]);
         remote.closeStatement("");
         if (!statement.parameterTypes().isEmpty()) {
             throw new TarnException(
@@ -224,7 +224,7 @@ final class QueryProcessor {
             oids[i] = oid == UNKNOWN_OID ? 0 : oid;
         }
         in.requireEnd();
-        remote.parse(name, query, oids);
+        ParseQueue.parse(remote, name, query, oids);
         out.begin('1').end();
     }
 

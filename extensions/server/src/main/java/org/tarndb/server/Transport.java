@@ -40,15 +40,15 @@ final class Transport implements AutoCloseable {
     @GuardedBy("this")
     private ByteBuffer ahead = ByteBuffer.allocate(0);
 
-    Transport(Socket socket, MessageMemory memory) throws IOException {
+    Transport(Socket socket, MessageMemory incoming, MessageMemory outgoing) throws IOException {
         socket.setTcpNoDelay(true);
         socket.setKeepAlive(true);
         this.socket = socket;
         this.layered = socket;
         this.input = socket.getInputStream();
         this.output = socket.getOutputStream();
-        this.in = new MessageReader(this::read, memory);
-        this.out = new MessageWriter(this::write);
+        this.in = new MessageReader(this::read, incoming);
+        this.out = new MessageWriter(this::write, outgoing);
     }
 
     MessageReader in() {

@@ -100,6 +100,10 @@ class BadInputTest {
 
     @Test
     void closesStalledConnectionsButNotIdleOnes() throws Exception {
+        // The timeout also covers logins, and the first login in a JVM is slow.
+        try (TestServer warmUp = new TestServer()) {
+            warmUp.logIn().close();
+        }
         try (TestServer server = new TestServer("mem:;listen=0;client_timeout=3s");
                 WireClient idle = server.logIn();
                 WireClient stalled = server.logIn();
@@ -174,6 +178,22 @@ class BadInputTest {
             client.send('Q', "SELECT repeat('x', 12000000)").until('T');
             server.run("SELECT pg_terminate_backend(" + client.processId() + ")");
             server.await("0", CONNECTIONS);
+        }
+    }
+
+    @Test
+    void keepsCancelRequestBetweenPlanningAndExecution() throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient client = server.logIn()) {
+            String cancel = "SELECT pg_cancel_backend(" + client.processId() + ")";
+            client.parse("", "SELECT 1").send('H').until('1');
+            server.run(cancel);
+            assertEquals("2 E(57014) Z(I)", client.bind("", "").execute("", 0).sync());
+            server.run(cancel);
+            assertEquals(
+                    "2 D(1) C(SELECT 1) Z(I)",
+                    client.bind("", "").execute("", 0).sync(),
+                    "an idle session ignores the request");
         }
     }
 

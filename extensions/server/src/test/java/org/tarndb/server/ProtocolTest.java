@@ -333,7 +333,8 @@ class ProtocolTest {
     @DisabledIfSystemProperty(
             named = "tarn.test.interop",
             matches = "true",
-            disabledReason = "PostgreSQL does not reliably cancel a statement that is sending stored rows")
+            disabledReason =
+                    "PostgreSQL commits, because RunFromStore sends RETURNING rows without checking for a cancel")
     void rollsBackStatementThatIsCanceledWhileItReturnsRows() throws IOException {
         client.run("INSERT INTO t SELECT n FROM generate_series(1, 3000) n RETURNING repeat('x', 10000)")
                 .send('S')

@@ -32,6 +32,7 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Authentication, TLS, and the administration of the server and its connections. */
 class SecurityTest {
@@ -286,7 +287,7 @@ class SecurityTest {
 
     @Test
     void shutdownEndsConnectionsAndThreads() throws Exception {
-        try (TestServer server = new TestServer(directory + ";listen=0");
+        try (TestServer server = new TestServer(directory + ";listen=" + ExternalPrograms.freePort());
                 WireClient writer = server.logIn();
                 WireClient admin = server.logIn()) {
             writer.query("BEGIN; CREATE TABLE t AS SELECT 1 n; COMMIT; BEGIN; DELETE FROM t");

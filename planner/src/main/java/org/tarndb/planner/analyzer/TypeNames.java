@@ -29,6 +29,11 @@ public final class TypeNames {
     public static SqlType toSqlType(TypeName name, NameResolver names) {
         SqlType type;
         if (!BuiltinTypes.names().contains(name.builtinName()) && names.find(name.name()) instanceof TypeDef found) {
+            String schema = found.name().schema();
+            // A cached plan is valid only for this user and catalog, so executions need not repeat the check.
+            if (!names.path().hasUsage(schema, names.catalog())) {
+                throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
+            }
             if (!name.modifiers().isEmpty()) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }

@@ -19,6 +19,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
@@ -27,12 +28,16 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The implementation of {@link NamedStatement}, created by PREPARE or by the protocol's Parse message. */
 final class DefaultNamedStatement implements NamedStatement {
-    /** A rough estimate of the syntax tree and plan, per character of SQL. */
+    /** A rough estimate of the syntax tree and plan, per character of SQL outside string literals. */
     private static final long BYTES_PER_CHARACTER = 32;
+
+    /** The size that the parser's token limit implies. */
+    private static final long MAX_PLAN_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final @Nullable DefaultPreparedSql prepared;
     private final List<SqlType> parameterTypes = new ArrayList<>();
     private final int[] declaredOids;
+    private long planBytes;
 
     /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
     DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
@@ -62,8 +67,22 @@ final class DefaultNamedStatement implements NamedStatement {
                 && !columns().isEmpty();
     }
 
-    long heapBytes() {
-        return BYTES_PER_CHARACTER * (sql().length() + parameterTypes.size());
+    /** Returns the estimated size. Sessions share the syntax tree and plan of a cached statement. */
+    Footprint footprint() {
+        if (planBytes == 0) {
+            planBytes = estimatePlanBytes(sql());
+        }
+        return new Footprint(
+                BYTES_PER_CHARACTER * parameterTypes.size(), prepared == null ? null : prepared.parsed(), planBytes);
+    }
+
+    private static long estimatePlanBytes(String sql) {
+        long quoted = 0;
+        for (int start, end = -1;
+                (start = sql.indexOf('\'', end + 1)) >= 0 && (end = sql.indexOf('\'', start + 1)) >= 0; ) {
+            quoted += end - start - 1;
+        }
+        return Math.min(MAX_PLAN_BYTES, BYTES_PER_CHARACTER * (sql.length() - quoted) + Character.BYTES * quoted);
     }
 
     /** Executes the statement. The caller applies the statement timeout. */

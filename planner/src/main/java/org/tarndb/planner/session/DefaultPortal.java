@@ -9,6 +9,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -59,15 +60,15 @@ final class DefaultPortal implements Portal {
         this.lifetime = lifetime;
     }
 
-    long heapBytes() {
-        long bytes = QUERY_BYTES + statement.heapBytes();
+    Footprint footprint() {
+        long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
             Object value = parameters.value(i);
             bytes += value == null
                     ? 0
                     : Objects.requireNonNull(parameters.type(i)).heapBytes(value);
         }
-        return bytes;
+        return statement.footprint().plus(bytes);
     }
 
     /** Executes the statement on the first call. Later calls only check that more rows can be fetched. */

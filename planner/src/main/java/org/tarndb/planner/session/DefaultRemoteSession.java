@@ -54,6 +54,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private volatile @Nullable Instant queryStart;
     private volatile Instant idleStart;
 
+    /** Carries a cancel request that arrives as one step of a query ends, such as its planning, to the next step. */
+    private volatile boolean cancelRequested;
+
     DefaultRemoteSession(DefaultSession session, InetSocketAddress client) {
         this.session = session;
         this.transaction = session.transaction();
@@ -231,7 +234,13 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             transactionStart = now;
         }
         queryStart = now;
+        if (running == null) {
+            cancelRequested = false;
+        }
         running = cancellation;
+        if (cancelRequested) {
+            throw canceled();
+        }
         query = sql.length() <= MAX_SHOWN_QUERY_LENGTH
                 ? sql
                 : sql.substring(0, sql.offsetByCodePoints(MAX_SHOWN_QUERY_LENGTH + 1, -1));
@@ -334,10 +343,15 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public void cancel() {
+        cancelRequested = true;
         Cancellation cancellation = running;
         if (cancellation != null) {
-            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceling statement due to user request"));
+            cancellation.cancel(canceled());
         }
+    }
+
+    private static TarnException canceled() {
+        return new TarnException(ErrorCode.QUERY_CANCELED, "canceling statement due to user request");
     }
 
     @Override

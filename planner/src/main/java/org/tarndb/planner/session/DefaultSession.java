@@ -76,7 +76,7 @@ public final class DefaultSession implements Session {
     private final SqlEngine engine;
     private final int processId;
     private final FunctionServices services = new FunctionServices(this);
-    private final SessionObjects objects = new SessionObjects();
+    private final SessionObjects objects;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
 
@@ -113,10 +113,14 @@ public final class DefaultSession implements Session {
         this.engine = engine;
         this.memory = engine.database().newSessionMemory();
         this.processId = engine.nextProcessId();
+        RetainedMemory.Account retained = engine.retainedMemory().newAccount();
+        this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
-                engine.database(), new SessionRowEvaluator(engine.checks(), this::currentContext));
+                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext));
         this.settings = new SessionSettings(
-                this, new SessionInfo("tarn", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneId.systemDefault(), services));
+                this,
+                retained,
+                new SessionInfo("tarn", SearchPath.DEFAULT, Catalog.SQL_NAME, ZoneId.systemDefault(), services));
     }
 
     // Statements
@@ -845,7 +849,8 @@ public final class DefaultSession implements Session {
             try {
                 stop();
                 engine.removeSession(this);
-                objects.closePortals();
+                objects.close();
+                settings.releaseMemory();
                 memory.close();
                 transaction.rollback();
                 transaction.locks().releaseSessionLocks();

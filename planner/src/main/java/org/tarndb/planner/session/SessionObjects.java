@@ -1,10 +1,12 @@
 package org.tarndb.planner.session;
 
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
+import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -13,19 +15,28 @@ final class SessionObjects {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final long ENTRY_BYTES = 1024;
 
+    /** Smaller unnamed objects are not counted, which keeps ordinary queries away from the shared counter. */
+    private static final long MIN_UNNAMED_BYTES = 64 << 10;
+
     private final Map<String, DefaultNamedStatement> statements = new HashMap<>();
     private final Map<String, DefaultPortal> portals = new HashMap<>();
     private @Nullable DefaultPortal unnamedPortal;
-    private long heapBytes;
+    private final RetainedMemory.Account retained;
+    private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
+    private long namedBytes;
+
+    SessionObjects(RetainedMemory.Account retained) {
+        this.retained = retained;
+    }
 
     void add(String name, DefaultNamedStatement statement) {
-        if (!name.isEmpty()) {
-            if (statements.containsKey(name)) {
-                throw new TarnException(
-                        ErrorCode.DUPLICATE_PREPARED_STATEMENT, "prepared statement \"" + name + "\" already exists");
-            }
-            reserve(name, statement.heapBytes());
+        if (name.isEmpty()) {
+            closeStatement(name);
+        } else if (statements.containsKey(name)) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_PREPARED_STATEMENT, "prepared statement \"" + name + "\" already exists");
         }
+        reserve(name, statement, statement.footprint());
         statements.put(name, statement);
     }
 
@@ -40,8 +51,8 @@ final class SessionObjects {
 
     void closeStatement(String name) {
         DefaultNamedStatement statement = statements.remove(name);
-        if (statement != null && !name.isEmpty()) {
-            release(name, statement.heapBytes());
+        if (statement != null) {
+            release(name, statement);
         }
     }
 
@@ -54,13 +65,14 @@ final class SessionObjects {
     void add(String name, DefaultPortal portal) {
         if (name.isEmpty()) {
             closePortal(name);
+            reserve(name, portal, portal.footprint());
             unnamedPortal = portal;
             return;
         }
         if (portals.containsKey(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
-        reserve(name, portal.heapBytes());
+        reserve(name, portal, portal.footprint());
         portals.put(name, portal);
     }
 
@@ -79,9 +91,8 @@ final class SessionObjects {
         }
         if (name.isEmpty()) {
             unnamedPortal = null;
-        } else {
-            release(name, portal.heapBytes());
         }
+        release(name, portal);
         portal.close();
     }
 
@@ -105,18 +116,34 @@ final class SessionObjects {
         }
     }
 
-    private void reserve(String name, long bytes) {
-        long total = heapBytes + ENTRY_BYTES + name.length() + bytes;
+    void close() {
+        closeStatement("");
+        closeNamedStatements();
+        closePortals();
+    }
+
+    private void reserve(String name, Object object, Footprint content) {
+        if (name.isEmpty() && content.totalBytes() < MIN_UNNAMED_BYTES) {
+            return;
+        }
+        Footprint size = content.plus(ENTRY_BYTES + name.length());
+        long total = namedBytes + (name.isEmpty() ? 0 : size.totalBytes());
         if (total > MAX_BYTES) {
             throw new TarnException(
                             ErrorCode.LIMIT_EXCEEDED,
                             "prepared statements and cursors of this session use too much memory")
                     .withHint("Release some with DEALLOCATE or CLOSE.");
         }
-        heapBytes = total;
+        retained.reserve(size);
+        reservations.put(object, size);
+        namedBytes = total;
     }
 
-    private void release(String name, long bytes) {
-        heapBytes -= ENTRY_BYTES + name.length() + bytes;
+    private void release(String name, Object object) {
+        Footprint size = reservations.remove(object);
+        if (size != null) {
+            retained.release(size);
+            namedBytes -= name.isEmpty() ? 0 : size.totalBytes();
+        }
     }
 }

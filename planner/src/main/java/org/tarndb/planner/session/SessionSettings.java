@@ -51,6 +51,7 @@ final class SessionSettings {
     private record Parameter(String defaultValue, Supplier<String> getter, Consumer<String> setter) {}
 
     private final DefaultSession session;
+    private final RetainedMemory.Account retained;
     private final SortedMap<String, Parameter> parameters = new TreeMap<>();
     /** The values of the parameters that the engine stores but does not use. */
     private final Map<String, String> storedValues = new HashMap<>();
@@ -62,11 +63,13 @@ final class SessionSettings {
     private final Set<String> readOnly = new HashSet<>();
     private volatile String applicationName = "";
     private int version;
+    private long reservedBytes;
     private SessionInfo info;
     private long timeoutNanos;
     private long slowStatementNanos = -1;
 
-    SessionSettings(DefaultSession session, SessionInfo info) {
+    SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
+        this.retained = retained;
         this.session = session;
         this.info = info;
         // The default is a constant because quoting names would load the parser before the first statement.
@@ -359,6 +362,19 @@ final class SessionSettings {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "configuration parameter is too long")
                     .withDetail("There is room for " + available + " characters.");
         }
+        if (name.contains(".")) {
+            // The reservation never shrinks, because a rollback must be able to restore an earlier value.
+            reserve(Math.max(reservedBytes, Character.BYTES * (MAX_CUSTOM_CHARS - available + name.length() + length)));
+        }
+    }
+
+    private void reserve(long bytes) {
+        retained.resize(reservedBytes, bytes);
+        reservedBytes = bytes;
+    }
+
+    void releaseMemory() {
+        reserve(0);
     }
 
     private static IsolationLevel parseIsolation(String text) {

@@ -40,6 +40,7 @@ final class SessionTransaction {
     private static final long BYTES_PER_SAVEPOINT = 128;
 
     private final Database database;
+    private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
@@ -72,7 +73,8 @@ final class SessionTransaction {
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
-    SessionTransaction(Database database, RowEvaluator rowEvaluator) {
+    SessionTransaction(Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator) {
+        this.retained = retained;
         this.database = database;
         this.rowEvaluator = rowEvaluator;
         this.locks = database.newSessionLocks();
@@ -367,8 +369,7 @@ final class SessionTransaction {
         if (transaction == null) {
             return null;
         }
-        transaction.register();
-        return transaction.id().toString();
+        return transaction.discloseId().toString();
     }
 
     String status(String id) {
@@ -449,7 +450,20 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
-        savepoints.clear();
+        keepSavepoints(0);
+    }
+
+    /** Discards all but the oldest {@code count} savepoints. */
+    private void keepSavepoints(int count) {
+        if (count < savepoints.size()) {
+            long before = savepointBytes();
+            savepoints.subList(count, savepoints.size()).clear();
+            retained.resize(before, savepointBytes());
+        }
+    }
+
+    private long savepointBytes() {
+        return savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).totalBytes();
     }
 
     private void endBlock() {
@@ -497,6 +511,7 @@ final class SessionTransaction {
         TransactionSavepoint savepoint =
                 new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), totalBytes);
 
+        retained.resize(savepointBytes(), totalBytes);
         savepoints.add(savepoint);
         return savepoint;
     }
@@ -517,13 +532,12 @@ final class SessionTransaction {
         int index = indexOf(savepoint);
         current().rollbackTo(savepoints.get(index).undoPoint());
         locks.releaseTransactionLocksAfter(savepoints.get(index).lockCount());
-        savepoints.subList(index + 1, savepoints.size()).clear();
+        keepSavepoints(index + 1);
         blockFailure = null;
     }
 
     void release(SessionSavepoint savepoint) {
-        int index = indexOf(savepoint);
-        savepoints.subList(index, savepoints.size()).clear();
+        keepSavepoints(indexOf(savepoint));
     }
 
     private int indexOf(SessionSavepoint savepoint) {

@@ -47,6 +47,8 @@ public final class SqlEngine implements AutoCloseable {
     private final TableChecks.Cache checks = new TableChecks.Cache();
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
     private final GenericPlans genericPlans = new GenericPlans();
+    private final RetainedMemory retainedMemory =
+            new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     private final StatementTimer timer;
     private final LongAdder planHits = new LongAdder();
     private final LongAdder planMisses = new LongAdder();
@@ -75,6 +77,10 @@ public final class SqlEngine implements AutoCloseable {
         if (database.isReplicated()) {
             database.onStepDown(this::onStepDown);
         }
+    }
+
+    RetainedMemory retainedMemory() {
+        return retainedMemory;
     }
 
     private void registerMetrics() {

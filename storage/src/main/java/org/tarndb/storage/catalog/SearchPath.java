@@ -76,10 +76,15 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Returns whether a schema exists and the user may use it. As in PostgreSQL, the search skips any other. */
     private boolean isUsable(String schema, Catalog catalog) {
-        UserDef current = catalog.access().user(user);
         return canAccess(schema)
                 && (catalog.schemas().contains(schema) || Catalog.isSystemSchema(schema))
-                && (current == null || new Authorizer(catalog, current.id()).hasOnSchema(schema, Privilege.USAGE));
+                && hasUsage(schema, catalog);
+    }
+
+    /** Returns whether the user has the USAGE privilege on a schema. */
+    public boolean hasUsage(String schema, Catalog catalog) {
+        UserDef current = catalog.access().user(user);
+        return current == null || new Authorizer(catalog, current.id()).hasOnSchema(schema, Privilege.USAGE);
     }
 
     /** Returns the first listed schema that exists, in which new objects are created, or null. */

@@ -2,6 +2,8 @@ package org.tarndb.storage.testkit;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -25,7 +28,7 @@ public final class ExternalPrograms {
     public static final boolean ENABLED = Boolean.getBoolean("tarn.test.interop");
 
     private static final long TIMEOUT_SECONDS = 180;
-    private static final Set<Integer> ASSIGNED_PORTS = ConcurrentHashMap.newKeySet();
+    private static final Set<DatagramSocket> PORT_CLAIMS = ConcurrentHashMap.newKeySet();
 
     private ExternalPrograms() {}
 
@@ -92,13 +95,19 @@ public final class ExternalPrograms {
         }
     }
 
-    /** Returns an unused loopback port that this method has not returned before. */
+    /**
+     * Returns an unused loopback port. It is below the ephemeral range, so no outgoing connection can take it. The UDP
+     * port with the same number stays bound, which keeps this JVM and parallel ones from choosing it again.
+     */
     public static int freePort() throws IOException {
         while (true) {
-            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                if (ASSIGNED_PORTS.add(socket.getLocalPort())) {
-                    return socket.getLocalPort();
-                }
+            int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
+            try {
+                PORT_CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
+            } catch (BindException inUse) {
+                // Try another port.
             }
         }
     }

@@ -20,17 +20,19 @@ public record NodeStatus(
         long appliedIndex,
         long csn,
         String error) {
-    /** What a node is doing. */
+    /** The role of a node in its cluster. */
     public enum Role {
-        /** Accepts writes. */
+        /** The node accepts writes. */
         LEADER,
+        /** The node applies the leader's log and serves reads. */
         FOLLOWER,
-        /** Is seeking votes, or has won and is about to lead. */
+        /** The node is requesting votes, or has won the election but does not accept writes yet. */
         CANDIDATE,
-        /** Is looking for its cluster, copying the database, or waiting to be added. */
+        /** The node is looking for its cluster, copying the database, or waiting to be added. */
         JOINING,
-        /** Does not take part in the cluster, because of an error or because it was removed. */
+        /** The node has stopped taking part in the cluster because of an error. */
         STOPPED,
+        /** The node did not answer the latest status request. */
         UNREACHABLE
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.cli.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -12,9 +13,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tarndb.cli.support.Commands;
@@ -28,9 +30,8 @@ public final class LocalCluster implements Endpoint, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 100;
 
-    /** Ports are below the ephemeral range, so that no outgoing connection takes one while its node is down. */
-    private static final AtomicInteger NEXT_PORT =
-            new AtomicInteger(ThreadLocalRandom.current().nextInt(10_000, 30_000));
+    /** The UDP ports with the numbers of the assigned TCP ports, which keep any JVM from assigning them again. */
+    private static final Set<DatagramSocket> PORT_CLAIMS = ConcurrentHashMap.newKeySet();
 
     private final String password = UUID.randomUUID().toString();
     private final String properties;
@@ -54,14 +55,16 @@ public final class LocalCluster implements Endpoint, AutoCloseable {
                 .toList();
     }
 
-    /** Returns an unused loopback port, and never the same one twice. */
+    /** Returns an unused loopback port below the ephemeral range, so that no outgoing connection can take it. */
     public static int freePort() {
         while (true) {
-            try (ServerSocket socket =
-                    new ServerSocket(NEXT_PORT.getAndIncrement(), 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
+            int port = ThreadLocalRandom.current().nextInt(10_000, 30_000);
+            try {
+                PORT_CLAIMS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
+                new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+                return port;
             } catch (BindException inUse) {
-                // Try the next port.
+                // Try another port.
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

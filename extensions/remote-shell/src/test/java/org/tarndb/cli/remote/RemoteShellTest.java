@@ -106,6 +106,35 @@ class RemoteShellTest {
     }
 
     @Test
+    void limitsMemoryOfAllSessionsTogether() throws Exception {
+        ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
+        for (String sql : List.of(
+                "SELECT 1 --" + "x".repeat(500_000), "SELECT length(set_config('a.b', repeat('x', 1500000), false))")) {
+            List<Connection> connections = new ArrayList<>();
+            try (Connection bystander = driver.connect();
+                    Statement statement = bystander.createStatement()) {
+                SQLException error = assertThrows(SQLException.class, () -> {
+                    for (int i = 0; i < 40; i++) {
+                        connections.add(driver.connect());
+                        connections.get(i).createStatement().execute(sql);
+                    }
+                });
+                assertTrue(error.toString().contains("out of memory for session state"), error::toString);
+                statement.execute("PREPARE small AS SELECT 1");
+                for (Connection connection : connections) {
+                    connection.close();
+                }
+                while (statement
+                        .executeQuery("SELECT 1 FROM pg_stat_activity OFFSET 1")
+                        .next()) {
+                    Thread.onSpinWait();
+                }
+                statement.execute(sql);
+            }
+        }
+    }
+
+    @Test
     void holds500ConnectionsAndStopsCleanlyOnSigterm() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         List<Connection> connections = new ArrayList<>();

@@ -4,7 +4,7 @@ import java.util.concurrent.Semaphore;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The memory for large incoming messages, shared by all connections. One message may use half of it. Thread-safe. */
+/** The memory for large messages in one direction, shared by all connections. Thread-safe. */
 public final class MessageMemory {
     private static final int MAX_MESSAGE_BYTES = 1 << 29;
 
@@ -16,13 +16,15 @@ public final class MessageMemory {
         available = new Semaphore(2 * maxMessageBytes);
     }
 
+    /** Returns the size limit of an incoming message, which is half of the memory. */
     int maxMessageBytes() {
         return maxMessageBytes;
     }
 
     void reserve(int bytes) {
         if (!available.tryAcquire(bytes)) {
-            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory for incoming messages");
+            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory for large messages")
+                    .withHint("Retry when fewer clients transfer large values, or increase the maximum heap size.");
         }
     }
 

@@ -15,6 +15,8 @@ public final class MessageWriter {
     private static final int MAX_WRITE_BYTES = 2 * FLUSH_BYTES;
 
     private static final int INITIAL_BYTES = 1024;
+    /** The size above which the buffer counts against the shared memory. */
+    private static final int LARGE_BYTES = 2 * MAX_WRITE_BYTES;
 
     /** A destination of bytes. */
     @FunctionalInterface
@@ -23,12 +25,15 @@ public final class MessageWriter {
     }
 
     private final Sink sink;
+    private final MessageMemory memory;
+    private int reservedBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BYTES);
     /** The end of the last complete message. */
     private int complete;
 
-    public MessageWriter(Sink sink) {
+    public MessageWriter(Sink sink, MessageMemory memory) {
         this.sink = sink;
+        this.memory = memory;
     }
 
     public MessageWriter begin(char type) {
@@ -54,6 +59,15 @@ public final class MessageWriter {
         if (buffer.capacity() > MAX_WRITE_BYTES) {
             buffer = ByteBuffer.allocate(MAX_WRITE_BYTES);
         }
+        release();
+    }
+
+    /** Returns the memory of a large message. The owner must call this when the connection ends. */
+    public void release() {
+        if (reservedBytes > 0) {
+            memory.release(reservedBytes);
+            reservedBytes = 0;
+        }
     }
 
     /** Sends the unframed answer to an encryption request. */
@@ -63,9 +77,13 @@ public final class MessageWriter {
 
     private ByteBuffer reserve(int count) {
         if (buffer.remaining() < count) {
-            buffer = ByteBuffer.allocate(
-                            Math.max(2 * buffer.capacity(), Math.addExact(buffer.position() + INITIAL_BYTES, count)))
-                    .put(buffer.flip());
+            long needed = (long) buffer.position() + count;
+            int capacity = (int) Math.min(Integer.MAX_VALUE, needed + needed / 4 + INITIAL_BYTES);
+            if (capacity > Math.max(LARGE_BYTES, reservedBytes)) {
+                memory.reserve(capacity - reservedBytes);
+                reservedBytes = capacity;
+            }
+            buffer = ByteBuffer.allocate(capacity).put(buffer.flip());
         }
         return buffer;
     }
