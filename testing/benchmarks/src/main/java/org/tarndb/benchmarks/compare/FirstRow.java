@@ -53,16 +53,19 @@ final class FirstRow {
                         .getPath())
                 .getPath();
         String driver = System.getenv(DRIVER_CLASS_PATH);
-        if (scheme.equals("tarn") && driver != null) {
-            return own + File.pathSeparator + driver;
+        if (!scheme.equals("tarn")) {
+            return String.join(File.pathSeparator, own, entriesNamed(scheme + ".*"));
         }
+        // Without a logging provider, SLF4J prints a warning at each start.
+        return driver != null
+                ? String.join(File.pathSeparator, own, driver, entriesNamed("slf4j-nop.*"))
+                : entriesNamed("(?!h2|hsqldb|derby|sqlite|duckdb|postgresql).*");
+    }
+
+    /** Returns the entries of this JVM's class path whose file names match a regular expression. */
+    private static String entriesNamed(String pattern) {
         return Arrays.stream(Jvm.CLASS_PATH.split(File.pathSeparator, -1))
-                .filter(entry -> {
-                    String name = new File(entry).getName();
-                    return scheme.equals("tarn")
-                            ? !name.matches("(h2|hsqldb|derby|sqlite|duckdb|postgresql).*")
-                            : entry.equals(own) || name.startsWith(scheme);
-                })
+                .filter(entry -> new File(entry).getName().matches(pattern))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 }
