@@ -5,11 +5,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.calcite.CalciteLoader;
+import org.tarndb.planner.constraint.TableChecks;
+import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
 
 /**
- * A short-lived thread that loads the parser and the optimizer while the first database of the JVM opens. Class loading
+ * A short-lived thread that loads the caches, the parser and the optimizer while the first database of the JVM opens. Class loading
  * dominates the time of the first statements.
  */
 final class Preloader implements AutoCloseable {
@@ -29,6 +31,9 @@ final class Preloader implements AutoCloseable {
 
     private void load() {
         try {
+            // These run in the order in which the opening thread needs their classes.
+            new TableChecks.Cache();
+            new PlanCache(1);
             new SqlParser().parse("SELECT a FROM t WHERE b = 1");
             if (!closed) {
                 CalciteLoader.load();
