@@ -2,6 +2,8 @@ package org.tarndb.benchmarks.compare;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,7 +15,10 @@ import java.util.stream.Collectors;
 
 /** A program that opens a database, runs a query and prints the first value. It measures startup time. */
 final class FirstRow {
-    /** The environment variable in which the {@code tarn} script passes the JAR files of the driver and its dependencies. Without it, Tarn starts with all libraries of the benchmarks. */
+    /**
+     * The environment variable in which the {@code tarn} script passes the JAR files of the driver and its
+     * dependencies. Without it, Tarn starts with all libraries of the benchmarks.
+     */
     private static final String DRIVER_CLASS_PATH = "TARN_DRIVER_CLASS_PATH";
 
     private FirstRow() {}
@@ -46,12 +51,8 @@ final class FirstRow {
     /** Returns this program and one driver, because DriverManager loads every driver that it finds. */
     private static String classPathFor(String url) {
         String scheme = url.split(":", -1)[1];
-        String own = new File(FirstRow.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .getPath())
-                .getPath();
+        URL location = FirstRow.class.getProtectionDomain().getCodeSource().getLocation();
+        String own = new File(URI.create(location.toString())).getPath();
         String driver = System.getenv(DRIVER_CLASS_PATH);
         if (!scheme.equals("tarn")) {
             return String.join(File.pathSeparator, own, entriesNamed(scheme + ".*"));
