@@ -127,7 +127,7 @@ class RemoteShellTest {
                 while (statement
                         .executeQuery("SELECT 1 FROM pg_stat_activity OFFSET 1")
                         .next()) {
-                    Thread.onSpinWait();
+                    Thread.sleep(10);
                 }
                 statement.execute(sql);
             }
