@@ -45,7 +45,7 @@ final class Bootstrap {
         }
         if (config.options.lostCluster().isEmpty()) {
             List<Contact> contacts = survey().contacts;
-            // If this node's cluster has a leader, any mismatch is the fault of the peer.
+            // If this node's cluster has a leader, a mismatch means that the peer is misconfigured.
             if (position == null
                     || contacts.stream()
                             .noneMatch(contact ->

@@ -13,7 +13,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Waiting for asynchronous operations and reporting their failures. */
 final class Calls {
-    /** The text with which Netty precedes messages such as "Connection refused". */
+    /** The prefix that Netty adds to messages such as "Connection refused". */
     private static final String SYSTEM_CALL_PREFIX = "^\\w+\\(\\.\\.\\) failed[^:]*: ";
 
     private Calls() {}

@@ -53,7 +53,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Returns the properties of a node, given the one-letter names of its peers. */
     String properties(String node, String peers) {
-        // The tests assume that a busy machine causes no election, which cannot happen to a single node.
+        // The long timeout prevents unexpected elections on a busy machine. A single node does not need it.
         return ";election_timeout=" + (peers.length() == 1 ? "1s" : "4s") + ";node=" + node + ";peers="
                 + peers.chars()
                         .mapToObj(Character::toString)

@@ -17,7 +17,7 @@ public final class Parameters {
         this.types = new @Nullable SqlType[count];
     }
 
-    /** Returns parameters that stand for a non-empty batch and hold the values of its first entry. */
+    /** Returns parameters that represent a non-empty batch and hold the values of its first entry. */
     public static Parameters ofBatch(List<Parameters> batch) {
         Parameters combined = batch.get(0).copy();
         combined.batch = batch;

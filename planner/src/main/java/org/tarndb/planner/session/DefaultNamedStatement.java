@@ -31,7 +31,7 @@ final class DefaultNamedStatement implements NamedStatement {
     /** A rough estimate of the syntax tree and plan, per character of SQL outside string literals. */
     private static final long BYTES_PER_CHARACTER = 32;
 
-    /** The size that the parser's token limit implies. */
+    /** The upper bound of the estimate, which follows from the parser's token limit. */
     private static final long MAX_PLAN_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final @Nullable DefaultPreparedSql prepared;

@@ -167,7 +167,7 @@ final class DefaultPreparedSql implements PreparedSql {
         return literals == null ? values : literals;
     }
 
-    /** Returns the syntax for a new plan. A shape is unsuitable, because its literals have the old plan's types. */
+    /** Returns the statement to replan. Parses the original text if the literals were converted for a generic plan. */
     ParsedStatement parsedForReplanning(Cancellation cancellation) {
         return literals == null ? parsed : session.engine().parse(sql(), parsed.path(), cancellation);
     }

@@ -54,7 +54,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private volatile @Nullable Instant queryStart;
     private volatile Instant idleStart;
 
-    /** Carries a cancel request that arrives as one step of a query ends, such as its planning, to the next step. */
+    /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
 
     DefaultRemoteSession(DefaultSession session, InetSocketAddress client) {

@@ -11,8 +11,8 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
 
 /**
- * A short-lived thread that loads the caches, the parser and the optimizer while the first database of the JVM opens. Class loading
- * dominates the time of the first statements.
+ * A short-lived thread that loads the caches, the parser and the optimizer while the first database of the JVM
+ * opens. Class loading dominates the time of the first statements.
  */
 final class Preloader implements AutoCloseable {
     private static final AtomicBoolean STARTED = new AtomicBoolean();

@@ -7,8 +7,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The limit on what all sessions of a database keep between statements: prepared statements, portals, savepoints and
- * settings. Sizes are estimates. Thread-safe.
+ * The memory limit for the prepared statements, portals, savepoints and settings of all sessions of a database.
+ * Sizes are estimates. Thread-safe.
  */
 final class RetainedMemory {
     private final long limitBytes;

@@ -15,7 +15,7 @@ final class SessionObjects {
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final long ENTRY_BYTES = 1024;
 
-    /** Smaller unnamed objects are not counted, which keeps ordinary queries away from the shared counter. */
+    /** Smaller unnamed objects are not counted, so ordinary queries do not contend for the shared counter. */
     private static final long MIN_UNNAMED_BYTES = 64 << 10;
 
     private final Map<String, DefaultNamedStatement> statements = new HashMap<>();

@@ -14,7 +14,7 @@ final class SegmentWriter implements AutoCloseable {
     /** The buffer size that triggers a write, which bounds memory use for large batches and records. */
     private static final int WRITE_BYTES = 1 << 20;
 
-    /** Forces of less data are dominated by the update of the file size. */
+    /** The size below which updating the file size dominates the cost of a force. */
     private static final int SMALL_FORCE_BYTES = 8 << 10;
 
     /** The number of consecutive small forces after which more of them are likely to follow. */

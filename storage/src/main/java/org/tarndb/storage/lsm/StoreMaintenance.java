@@ -48,7 +48,7 @@ public final class StoreMaintenance implements AutoCloseable {
     private static final int LSM_COST_DIVISOR = 4;
 
     /** The disk space that compactions leave for commits. */
-    private static final long RESERVED_BYTES = 2 << 20;
+    private static final long MIN_FREE_BYTES = 2 << 20;
 
     private final StoreManager stores;
     private final @Nullable CheckpointStore checkpoints;
@@ -339,13 +339,13 @@ public final class StoreMaintenance implements AutoCloseable {
         sweep();
     }
 
-    /** Checks only after a write, because a compaction with little output may be what frees the disk. */
+    /** Runs a step, and checks the free space only if it wrote data. A compaction with little output can free space. */
     private boolean stepWithinFreeSpace(Compaction compaction) {
         RunDirectory directory = stores.directory();
         long writtenBytes = directory.writtenBytes();
         boolean installDue = compaction.step();
         if (directory.writtenBytes() != writtenBytes) {
-            directory.requireFreeSpace(RESERVED_BYTES);
+            directory.requireFreeSpace(MIN_FREE_BYTES);
         }
         return installDue;
     }

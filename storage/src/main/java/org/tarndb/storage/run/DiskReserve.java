@@ -16,7 +16,7 @@ public final class DiskReserve {
     private static final int RESERVE_BYTES = 4 << 20;
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /** A database on a volume with more free space does not pay for a reserve. */
+    /** The free space below which the reserve is created. */
     private static final long LOW_SPACE_BYTES = 1 << 30;
 
     private final FileSystem files;

@@ -62,7 +62,7 @@ public final class MessageWriter {
         release();
     }
 
-    /** Returns the memory of a large message. The owner must call this when the connection ends. */
+    /** Releases the memory reserved for a large message. The owner must call this when the connection ends. */
     public void release() {
         if (reservedBytes > 0) {
             memory.release(reservedBytes);

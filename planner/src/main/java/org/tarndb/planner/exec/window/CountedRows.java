@@ -10,7 +10,7 @@ import org.tarndb.storage.type.SqlType;
  * NULLS, and otherwise all rows.
  */
 final class CountedRows implements AutoCloseable {
-    /** Both ends of the frame, both ends of the excluded rows, and the current row. */
+    /** The number of read positions: both ends of the frame, both ends of the excluded rows, and the current row. */
     private static final int READERS = 5;
 
     private final WindowCall call;
@@ -55,7 +55,7 @@ final class CountedRows implements AutoCloseable {
         return call.ignoreNulls() ? WindowPartition.number(countsBefore, row, 0) : row;
     }
 
-    /** Returns the partition row of the counted row with a number. */
+    /** Converts a counted row's number to its position in the partition. */
     int row(int number) {
         return call.ignoreNulls() ? WindowPartition.number(rows, number, 0) : number;
     }

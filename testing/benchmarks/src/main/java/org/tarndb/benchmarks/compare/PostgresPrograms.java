@@ -17,7 +17,7 @@ import org.tarndb.cli.cluster.Endpoint;
 import org.tarndb.cli.cluster.LocalCluster;
 import picocli.CommandLine.Option;
 
-/** The option that locates PostgreSQL's programs, and the means to run them. */
+/** A launcher for PostgreSQL's programs, with the option that locates them. */
 final class PostgresPrograms {
     private static final String PASSWORD = UUID.randomUUID().toString();
 

@@ -115,7 +115,7 @@ public final class ReplicationCommand extends BaseCommand {
         throw new SQLException("the cluster has no leader", "57P03");
     }
 
-    /** Alternates between the two, which share compiled code, so that neither profits from running later. */
+    /** Alternates between Tarn and bare Ratis, so that both benefit equally from JIT compilation. */
     private void compareLatency(Endpoint leader, BareRatis ratis) throws SQLException, IOException {
         Histogram appends = new Histogram(3);
         Histogram commits = new Histogram(3);
