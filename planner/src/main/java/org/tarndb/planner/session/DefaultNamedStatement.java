@@ -3,6 +3,8 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
@@ -28,6 +30,10 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The implementation of {@link NamedStatement}, created by PREPARE or by the protocol's Parse message. */
 final class DefaultNamedStatement implements NamedStatement {
+    /** Matches a plain literal, a quoted identifier, or the start of a comment, escape string or dollar quote. */
+    private static final Pattern QUOTING =
+            Pattern.compile("'(?<literal>[^']*)'|\"[^\"]*\"|(?<other>--|/\\*|[eE]'|\\$\\D)");
+
     /** A rough estimate of the syntax tree and plan, per character of SQL outside string literals. */
     private static final long BYTES_PER_CHARACTER = 32;
 
@@ -77,12 +83,18 @@ final class DefaultNamedStatement implements NamedStatement {
     }
 
     private static long estimatePlanBytes(String sql) {
-        long quoted = 0;
-        for (int start, end = -1;
-                (start = sql.indexOf('\'', end + 1)) >= 0 && (end = sql.indexOf('\'', start + 1)) >= 0; ) {
-            quoted += end - start - 1;
-        }
+        long quoted = countLiteralCharacters(sql);
         return Math.min(MAX_PLAN_BYTES, BYTES_PER_CHARACTER * (sql.length() - quoted) + Character.BYTES * quoted);
+    }
+
+    /** Returns a lower bound. Counting stops at the first construct in which an apostrophe may not be a delimiter. */
+    private static long countLiteralCharacters(String sql) {
+        long count = 0;
+        Matcher token = QUOTING.matcher(sql);
+        while (token.find() && token.start("other") < 0) {
+            count += token.end("literal") - token.start("literal");
+        }
+        return count;
     }
 
     /** Executes the statement. The caller applies the statement timeout. */
