@@ -21,7 +21,8 @@ class ComparisonTest {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
                 .setOut(new PrintWriter(console))
-                .execute("--suite=file", "--engine=tarn,sqlite", "--rows=1000", "--seconds=0", "--output=" + output);
+                .execute(
+                        "--suite=file", "--engine=tarn,sqlite", "--rows=1000", "--seconds=0.001", "--output=" + output);
         assertEquals(0, exitCode, console::toString);
         assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Read by key, file | rows/s |"));
         assertEquals(
