@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class ConcurrentTagSqlTest {
         "directory, CREATE TAG new ON #at VERSION 1, 2=old, 1=new 2=old",
         "directory, DROP TAG old ON #at, 2=old, ''"
     })
+    @Tag("interop") // Too slow for the first tier.
     void reportedOutcomeMatchesTags(String store, String statement, String before, String after) throws SQLException {
         assertOutcomeMatchesTags(store, statement, before, after);
     }
@@ -239,6 +241,7 @@ class ConcurrentTagSqlTest {
         "directory, publish, 1",
         "directory, expire, 1"
     })
+    @Tag("interop") // Too slow for the first tier.
     void toleratesConcurrentChangeAtAnyCall(String store, String operation, int times) throws SQLException {
         for (String statement : List.of(
                 "CREATE TAG new ON #at VERSION 2",

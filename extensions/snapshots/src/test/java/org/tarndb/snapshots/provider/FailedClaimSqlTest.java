@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -211,6 +212,7 @@ class FailedClaimSqlTest {
     /** Injects a failure, a lost response and a rejection at each store call. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
+    @Tag("interop") // Too slow for the first tier.
     void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
         ScriptedFaults noFaults = new ScriptedFaults();
         sql.run(publishSql(manifestStore));
