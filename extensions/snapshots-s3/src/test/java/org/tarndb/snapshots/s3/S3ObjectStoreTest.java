@@ -31,6 +31,7 @@ import org.tarndb.snapshots.objectstore.ObjectStores;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests S3-specific behavior: locations, options, paging and multipart uploads. */
@@ -117,7 +118,8 @@ class S3ObjectStoreTest {
         for (int race = 0; race < 10; race++) {
             String key = "metadata/v" + race + ".metadata.json";
             AtomicInteger wins = new AtomicInteger();
-            Interleavings.Action[] racers = new Interleavings.Action[8];
+            // SeaweedFS delays each contender for seconds, so the last of eight can exceed the request timeout.
+            Interleavings.Action[] racers = new Interleavings.Action[ExternalPrograms.ENABLED ? 3 : 8];
             for (int i = 0; i < racers.length; i++) {
                 byte[] content = ("racer " + i).getBytes(UTF_8);
                 racers[i] = () -> {
