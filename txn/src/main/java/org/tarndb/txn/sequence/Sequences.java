@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -40,6 +41,8 @@ public final class Sequences {
     private final Env env;
     private final long timeoutNanos;
     private final Map<Long, Counter> counters = new ConcurrentHashMap<>();
+    /** Not a monitor: a virtual thread that waits for the commit latch inside a monitor blocks its carrier. */
+    private final ReentrantLock countersLock = new ReentrantLock();
 
     /** @param timeoutNanos how long a caller waits for a position to be confirmed */
     public Sequences(CommitPipeline pipeline, Env env, long timeoutNanos) {
@@ -49,13 +52,18 @@ public final class Sequences {
     }
 
     /** Replaces the counters with the stored positions. No transaction may be able to commit. */
-    public synchronized void reload() {
-        counters.clear();
-        DatabaseVersion version = pipeline.tip();
-        for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
-            long id = sequence.counterId();
-            counters.put(
-                    id, new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
+    public void reload() {
+        countersLock.lock();
+        try {
+            counters.clear();
+            DatabaseVersion version = pipeline.tip();
+            for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
+                long id = sequence.counterId();
+                counters.put(
+                        id, new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
+            }
+        } finally {
+            countersLock.unlock();
         }
     }
 
@@ -64,9 +72,14 @@ public final class Sequences {
     }
 
     /** Creates the counter of a new or restarted sequence. Does nothing if the counter exists. */
-    public synchronized void register(SequenceDef sequence, TransactionId creator) {
-        removeUnreachable();
-        counters.computeIfAbsent(sequence.counterId(), id -> new Counter(id, initialPosition(sequence), creator));
+    public void register(SequenceDef sequence, TransactionId creator) {
+        countersLock.lock();
+        try {
+            removeUnreachable();
+            counters.computeIfAbsent(sequence.counterId(), id -> new Counter(id, initialPosition(sequence), creator));
+        } finally {
+            countersLock.unlock();
+        }
     }
 
     /** Removes the counters of dropped and rolled-back sequences. */
@@ -92,11 +105,14 @@ public final class Sequences {
         Counter counter = counter(sequence);
         while (true) {
             PendingCommit reservation;
-            synchronized (counter) {
+            counter.lock.lock();
+            try {
                 reservation = counter.reserve(sequence);
                 if (reservation == null) {
                     return counter.advance(sequence);
                 }
+            } finally {
+                counter.lock.unlock();
             }
             await(reservation, cancellation);
         }
@@ -125,12 +141,15 @@ public final class Sequences {
     private PendingCommit beginMove(Counter counter, SequencePosition position, Cancellation cancellation) {
         while (true) {
             PendingCommit earlier;
-            synchronized (counter) {
+            counter.lock.lock();
+            try {
                 counter.settle();
                 earlier = counter.target == null ? null : counter.reservation;
                 if (earlier == null) {
                     return counter.moveTo(position);
                 }
+            } finally {
+                counter.lock.unlock();
             }
             await(earlier, cancellation);
         }
@@ -195,8 +214,9 @@ public final class Sequences {
         }
     }
 
-    /** The state of one sequence. Mutable fields are guarded by the counter's monitor. */
+    /** The state of one sequence. Mutable fields are guarded by the counter's lock. */
     private final class Counter {
+        private final ReentrantLock lock = new ReentrantLock();
         private final long id;
         private final @Nullable TransactionId creator;
         private SequencePosition position;
@@ -233,27 +253,37 @@ public final class Sequences {
         }
 
         /** Applies the outcome of the reservation, if it is known, and returns the position. */
-        synchronized SequencePosition settle() {
-            if (reservation != null && reservation.isDecided()) {
-                if (!reservation.isConfirmed()) {
-                    remaining = 0;
-                } else if (target != null) {
-                    position = target;
+        SequencePosition settle() {
+            lock.lock();
+            try {
+                if (reservation != null && reservation.isDecided()) {
+                    if (!reservation.isConfirmed()) {
+                        remaining = 0;
+                    } else if (target != null) {
+                        position = target;
+                    }
+                    reservation = null;
+                    target = null;
                 }
-                reservation = null;
-                target = null;
+                return position;
+            } finally {
+                lock.unlock();
             }
-            return position;
         }
 
         /** Overrides a move that may still be confirmed. Returns false if it has already taken effect. */
-        synchronized boolean abandon(PendingCommit move) {
-            settle();
-            if (reservation != move) {
-                return !move.isConfirmed();
+        boolean abandon(PendingCommit move) {
+            lock.lock();
+            try {
+                settle();
+                if (reservation != move) {
+                    return !move.isConfirmed();
+                }
+                moveTo(position);
+                return true;
+            } finally {
+                lock.unlock();
             }
-            moveTo(position);
-            return true;
         }
 
         long advance(SequenceDef sequence) {
@@ -280,18 +310,28 @@ public final class Sequences {
                             + " (" + (ascending ? options.max() : options.min()) + ")");
         }
 
-        synchronized PendingCommit moveTo(SequencePosition next) {
-            PendingCommit commit = commit(next);
-            target = next;
-            remaining = 0;
-            reservation = commit;
-            blockSize = MIN_BLOCK_SIZE;
-            return commit;
+        PendingCommit moveTo(SequencePosition next) {
+            lock.lock();
+            try {
+                PendingCommit commit = commit(next);
+                target = next;
+                remaining = 0;
+                reservation = commit;
+                blockSize = MIN_BLOCK_SIZE;
+                return commit;
+            } finally {
+                lock.unlock();
+            }
         }
 
-        synchronized void releaseBlock() {
-            if (remaining > 0) {
-                moveTo(position);
+        void releaseBlock() {
+            lock.lock();
+            try {
+                if (remaining > 0) {
+                    moveTo(position);
+                }
+            } finally {
+                lock.unlock();
             }
         }
 
