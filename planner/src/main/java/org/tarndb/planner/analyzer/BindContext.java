@@ -34,8 +34,8 @@ public final class BindContext {
     /** The maximum width of a select list or a join. */
     public static final int MAX_COLUMNS = 10_000;
 
-    private static final Set<String> STATEFUL_FUNCTIONS =
-            Set.of("nextval", "currval", "lastval", "setval", "pg_get_sequence_data", "set_config", "setseed");
+    /** The volatile functions that change nothing, apart from the random ones. */
+    private static final Set<String> OBSERVING_FUNCTIONS = Set.of("clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
 
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
     private static final Set<String> EXTENSION_FUNCTIONS =
@@ -111,7 +111,7 @@ public final class BindContext {
         return locksRows;
     }
 
-    /** Returns whether the statement uses a sequence or changes the session, and therefore must not run lazily. */
+    /** Returns whether the statement calls a function that may change state, and therefore must not run lazily. */
     public boolean isStateful() {
         return stateful;
     }
@@ -185,8 +185,10 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
-        stateful |= STATEFUL_FUNCTIONS.contains(name) || name.contains("_advisory_");
-        sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
+        if (call.function().volatility() == Volatility.VOLATILE) {
+ sideEffects++;
+ stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
+ }
         return call;
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.calcite;
 
+import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +27,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param function the overload, or null for GROUPING
  * @param order the keys of WITHIN GROUP, or of an ORDER BY among the arguments
+ * @param repetition a number that distinguishes equal volatile calls, each of which is evaluated
  */
 record BoundCall(
         CallKind kind,
@@ -35,7 +37,8 @@ record BoundCall(
         List<OrderKey> order,
         @Nullable Expr filter,
         @Nullable BoundWindow window,
-        boolean ignoreNulls) {
+        boolean ignoreNulls,
+int repetition) {
     ResolvedCall overload() {
         return Objects.requireNonNull(function);
     }
@@ -62,22 +65,48 @@ record BoundCall(
         return inputs;
     }
 
-    boolean usesOnlyOuterColumns() {
+    boolean isVolatile() {
+return inputs().stream().anyMatch(Exprs::isVolatile);
+}
+
+BoundCall repeat() {
+return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, repetition + 1);
+}
+
+/**
+ * Replaces the filter, the arguments and the sort keys, in the order of their evaluation.
+ *
+ * @param resolve translates an input to the current relation
+ * @param evaluate returns the replacement for a translated input
+ */
+BoundCall mapInputs(UnaryOperator<Expr> resolve, UnaryOperator<Expr> evaluate) {
+Expr condition = filter == null ? null : evaluate.apply(resolve.apply(filter));
+UnaryOperator<Expr> mapper = input -> evaluate.apply(guard(condition, resolve.apply(input)));
+List<Expr> values = arguments.stream().map(mapper).toList();
+List<OrderKey> keys = new ArrayList<>();
+for (OrderKey key : order) {
+int argument = arguments.indexOf(key.expr());
+keys.add(new OrderKey(argument < 0 ? mapper.apply(key.expr()) : values.get(argument), key.descending(), key.nullsFirst()));
+}
+return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, repetition);
+}
+
+boolean usesOnlyOuterColumns() {
         return inputs().stream().noneMatch(Exprs::usesColumns)
                 && inputs().stream().anyMatch(input -> Exprs.contains(input, CorrelationRef.class::isInstance));
     }
 
     /** Converts an aggregate. {@code columns} returns the input column that holds an expression. */
     AggregateCall toAggregate(ToIntFunction<Expr> columns) {
-        ToIntFunction<Expr> filtered = expr -> columns.applyAsInt(guard(expr));
+        
         return new AggregateCall(
                 function == null
                         ? AggregateFunction.GROUPING
                         : function.definition().implementation(AggregateFunction.class),
-                arguments.stream().map(filtered::applyAsInt).toList(),
+                arguments.stream().map(columns::applyAsInt).toList(),
                 distinct,
                 filter == null ? AggregateCall.NO_FILTER : columns.applyAsInt(filter),
-                OrderKey.toSortKeys(order, filtered),
+                OrderKey.toSortKeys(order, columns),
                 type());
     }
 
@@ -87,7 +116,7 @@ record BoundCall(
         boolean aggregate = definition.kind() == FunctionDefinition.Kind.AGGREGATE;
         return new WindowCall(
                 aggregate ? WindowFunction.AGGREGATE : definition.implementation(WindowFunction.class),
-                arguments.stream().map(this::guard).map(columns::applyAsInt).toList(),
+                arguments.stream().map(columns::applyAsInt).toList(),
                 aggregate ? toAggregate(columns) : null,
                 Objects.requireNonNull(window).frame().compile(),
                 ignoreNulls,
@@ -95,8 +124,8 @@ record BoundCall(
     }
 
     /** Keeps a computed input from being evaluated, and perhaps failing, for rows that FILTER rejects. */
-    private Expr guard(Expr input) {
-        return filter == null || input instanceof ColumnRef || !Exprs.usesColumns(input) || Exprs.isVolatile(filter)
+    private static Expr guard(@Nullable Expr filter, Expr input) {
+return filter == null || input instanceof ColumnRef || !(Exprs.usesColumns(input) || Exprs.isVolatile(input))
                 ? input
                 : new Case(List.of(new Case.When(filter, input)), Literal.ofNull(input.type()), input.type());
     }

@@ -33,7 +33,7 @@ final class CallBinder {
         List<Expr> arguments = binder.bindOperands(node.arguments());
         if (kind == CallKind.GROUPING) {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
-            return new BoundCall(kind, null, arguments, false, List.of(), null, null, false);
+            return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, 0);
         }
         int directArgumentCount = arguments.size();
         node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
@@ -69,7 +69,7 @@ final class CallBinder {
                 order,
                 filter,
                 window,
-                node.nullTreatment() == FunctionCall.NullTreatment.IGNORE);
+                node.nullTreatment() == FunctionCall.NullTreatment.IGNORE, 0);
     }
 
     private QueryScope argumentScope(CallKind kind) {

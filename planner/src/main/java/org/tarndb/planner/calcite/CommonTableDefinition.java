@@ -2,6 +2,9 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.exec.subquery.CteScan;
+import org.tarndb.planner.expr.Expr;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,8 +35,8 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
- * side effects, and is materialized otherwise. One that depends on an outer row or a work table is always inlined,
- * because materialized rows last for the whole execution.
+ * side effects, and is materialized otherwise. Materialized rows last for the whole execution, so one that
+ * depends on an outer row or a work table is inlined, or, if it has side effects, discarded for each outer row.
  */
 final class CommonTableDefinition {
     private static final double WORK_TABLE_ROWS = 10;
@@ -51,6 +54,7 @@ final class CommonTableDefinition {
     private boolean recursive;
     private boolean correlated;
     private boolean materialized;
+private boolean hasSideEffects;
     private int reads;
 
     private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
@@ -83,7 +87,26 @@ final class CommonTableDefinition {
         return inside;
     }
 
-    RelNode rel() {
+    /** Makes each run of a query evaluate the correlated, materialized tables of its WITH clause again. */
+static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
+List<CommonTableDefinition> tables = inside.commonTables().values().stream()
+.filter(table -> table.correlated && table.reads > 0 && !table.isInlined() && !outside.commonTables().containsValue(table)).toList();
+if (tables.isEmpty()) {
+return query;
+}
+List<Expr> expressions = new ArrayList<>();
+tables.forEach(table -> collectExpressions(table.rel(), expressions));
+List<SubPlan> subPlans = tables.stream().map(CommonTableDefinition::subPlan).toList();
+RelNode input = query.input();
+return new AnalyzedQuery(new OperatorRel(input.getCluster(), List.of(input), input.getRowType(), expressions, true, plans -> new CteScan.Scope(plans.get(0), subPlans)), query.columns());
+}
+
+private static void collectExpressions(RelNode rel, List<Expr> expressions) {
+expressions.addAll(Rels.expressions(rel));
+rel.getInputs().forEach(input -> collectExpressions(input, expressions));
+}
+
+RelNode rel() {
         return Objects.requireNonNull(result).input();
     }
 
@@ -93,8 +116,7 @@ final class CommonTableDefinition {
 
     boolean isInlined() {
         // A data-modifying statement has a subplan of its own.
-        return correlated
-                || node.query() instanceof ModifyingQuery
+        return (correlated && !hasSideEffects) || node.query() instanceof ModifyingQuery
                 || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
     }
 
@@ -163,7 +185,8 @@ final class CommonTableDefinition {
         started = true;
         int outerUses = outerUses();
         int sideEffects = environment.context().sideEffects();
-        Environment inner = environment.inDefinitionOf(this);
+        Environment outside = environment.inDefinitionOf(this);
+Environment inner = outside;
         Query body = node.query();
         if (body instanceof QueryExpression query
                 && query.with() != null
@@ -178,11 +201,11 @@ final class CommonTableDefinition {
                         ? analyzeUnion(union, inner)
                         : new QueryAnalyzer(inner).analyzeTyped(body);
         result = AnalyzedQuery.of(
-                query.toRel(environment.subqueries()),
+                scope(query, outside, inner).toRel(environment.subqueries()),
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));
         correlated |= outerUses() != outerUses;
-        materialized = Boolean.TRUE.equals(node.materialized())
-                || environment.context().sideEffects() != sideEffects;
+        hasSideEffects = environment.context().sideEffects() != sideEffects;
+materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
     }
 
     private int outerUses() {

@@ -2,6 +2,8 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.analyzer.StatementErrors;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -123,34 +125,43 @@ final class ResultClauses {
         if (distinct) {
             rel = Rels.aggregate(rel, ImmutableBitSet.range(input.size()), List.of());
         }
-        return new AnalyzedQuery(sortAndLimit(rel, keys, locks), columns);
-    }
+        if (!distinctOn.isEmpty()) {
+rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
+} else if (!locks.isEmpty()) {
+rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
+}
+return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || !locks.isEmpty());
+}
 
     /**
-     * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after LIMIT.
+     * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after it.
      */
     private Expr project(Expr item, boolean isSortKey, Projection input) {
         if (isSortKey) {
             return input.reference(item);
         }
-        return distinct ? input.referenceSeparately(item) : input.defer(item);
+        return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item)) ? input.referenceSeparately(item) : input.defer(item);
     }
 
-    private RelNode sortAndLimit(RelNode input, List<SortKey> keys, List<LockRows.Target> locks) {
-        RelNode rel = input;
-        if (!distinctOn.isEmpty()) {
-            rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
-        } else if (!locks.isEmpty()) {
-            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
-        }
-        RowLimit limit = clauses.limit();
+    private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, boolean sorted) {
+RowLimit limit = clauses.limit();
         Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
         Expr fetch = limit == null ? null : rowCount(limit.count(), "LIMIT");
-        if (limit != null && limit.withTies()) {
-            return withTies(rel, keys, offset, fetch, limit);
-        }
-        return Rels.sort(rel, rel == input ? keys : List.of(), offset, fetch);
-    }
+        List<SortKey> pending = sorted ? List.of() : keys;
+boolean isVolatile = limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
+List<ResultColumn> columns = OutputColumn.columns(query.columns());
+if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
+if (limit.withTies()) {
+throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
+}
+RelNode items = environment.subqueries().project(Rels.sort(query.input(), pending, null, null), OutputColumn.exprs(query.columns()));
+return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), columns);
+}
+AnalyzedQuery limited = new AnalyzedQuery(
+limit != null && limit.withTies() ? withTies(query.input(), keys, offset, fetch, limit) : Rels.sort(query.input(), pending, offset, fetch), query.columns());
+// The extra node keeps the conditions of an outer query from rejecting rows before the items are evaluated.
+return isVolatile ? AnalyzedQuery.of(OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan), columns) : limited;
+}
 
     private RelNode withTies(
             RelNode input, List<SortKey> keys, @Nullable Expr offset, @Nullable Expr fetch, RowLimit limit) {

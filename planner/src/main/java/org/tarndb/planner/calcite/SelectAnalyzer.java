@@ -48,7 +48,8 @@ final class SelectAnalyzer {
                 select.qualify(),
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
-        ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
+        calls.beginKeys();
+ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = grouping();
         checkLocking(clauses.locks(), grouping != null);
 

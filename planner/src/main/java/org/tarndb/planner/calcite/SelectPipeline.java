@@ -63,20 +63,32 @@ final class SelectPipeline {
         rel = environment.subqueries().filter(rel, resolve(condition));
     }
 
-    private void setColumn(Expr expr, int index, boolean nullable) {
+    /** Evaluates a resolved expression in a column of its own if it is volatile, so that it runs once and in order. */
+private Expr evaluateOnce(Expr expr) {
+if (!Exprs.isVolatile(expr)) {
+return expr;
+}
+environment.compilation().countRelation();
+List<Expr> columns = Rels.columns(rel);
+columns.add(expr);
+rel = Rels.project(rel, columns);
+return new ColumnRef(columns.size() - 1, expr.type(), expr.nullable());
+}
+
+private void setColumn(Expr expr, int index, boolean nullable) {
         computed.put(expr, new ColumnRef(index, expr.type(), nullable));
     }
 
     void aggregate(Grouping grouping) {
         expandSets(grouping.keys());
         Projection input = new Projection();
-        List<Integer> keys = input.addAll(grouping.keys());
+        List<Integer> keys = input.addAll(grouping.keys().stream().map(this::resolve).map(this::evaluateOnce).toList());
         List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
         List<AggregateCall> aggregates =
-                bound.stream().map(call -> call.toAggregate(input::add)).toList();
+                bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add)).toList();
         rel = environment
                 .subqueries()
-                .project(rel, input.expressions().stream().map(this::resolve).toList());
+                .project(rel, input.expressions());
         boolean plain = grouping.sets().size() == 1;
         rel = plain
                 ? Rels.aggregate(rel, ImmutableBitSet.of(keys), aggregates)
@@ -89,7 +101,7 @@ final class SelectPipeline {
                     !plain || grouping.keys().get(key).nullable());
         }
         for (int i = 0; i < bound.size(); i++) {
-            setColumn(calls.add(bound.get(i)), keys.size() + i, bound.get(i).nullable());
+            setColumn(calls.column(bound.get(i)), keys.size() + i, bound.get(i).nullable());
         }
     }
 
@@ -132,19 +144,28 @@ final class SelectPipeline {
 
     private void computeWindow(BoundWindow window, List<BoundCall> bound) {
         environment.compilation().countRelation();
-        Projection input = new Projection();
-        input.addAll(Rels.columns(rel));
-        ToIntFunction<Expr> columns =
-                expr -> resolve(expr) instanceof ColumnRef column ? column.index() : input.add(resolve(expr));
-        List<Integer> partition =
-                window.partition().stream().map(columns::applyAsInt).toList();
-        List<SortKey> order = OrderKey.toSortKeys(window.order(), columns);
-        List<WindowCall> windowCalls =
-                bound.stream().map(call -> call.toWindowCall(columns)).toList();
+        List<OrderKey> keys = new ArrayList<>();
+window.partition().forEach(key -> keys.add(new OrderKey(key, false, false)));
+keys.addAll(window.order());
+keys.replaceAll(key -> new OrderKey(evaluateOnce(resolve(key.expr())), key.descending(), key.nullsFirst()));
+if (bound.stream().anyMatch(BoundCall::isVolatile)) { // Arguments are evaluated in the window's order.
+Projection unsorted = new Projection();
+unsorted.addAll(Rels.columns(rel));
+List<SortKey> sortKeys = OrderKey.toSortKeys(keys, unsorted::add);
+rel = Rels.sort(Rels.project(rel, unsorted.expressions()), sortKeys, null, null);
+}
+List<BoundCall> resolved = bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce)).toList();
+Projection input = new Projection();
+input.addAll(Rels.columns(rel));
+ToIntFunction<Expr> columns = expr -> expr instanceof ColumnRef column ? column.index() : input.add(expr);
+List<SortKey> sortKeys = OrderKey.toSortKeys(keys, columns);
+List<Integer> partition = sortKeys.subList(0, window.partition().size()).stream().map(SortKey::column).toList();
+List<SortKey> order = sortKeys.subList(partition.size(), sortKeys.size());
+List<WindowCall> windowCalls = resolved.stream().map(call -> call.toWindowCall(columns)).toList();
         List<SqlType> types = new ArrayList<>(Exprs.types(input.expressions()));
         List<Expr> offsets = new ArrayList<>();
         for (BoundCall call : bound) {
-            setColumn(calls.add(call), types.size(), call.nullable());
+            setColumn(calls.column(call), types.size(), call.nullable());
             types.add(call.type());
             offsets.addAll(Objects.requireNonNull(call.window()).frame().offsets());
         }
@@ -193,21 +214,19 @@ final class SelectPipeline {
     private void joinSets(List<BoundCall> bound) {
         OuterRow outer = new OuterRow(calls.scope("SELECT"), false);
         List<FunctionScan.SetCall> scans = new ArrayList<>();
-        int offset = Rels.width(rel);
-        for (BoundCall call : bound) {
-            List<Expr> arguments = call.arguments().stream()
-                    .map(this::resolve)
-                    .map(argument -> Exprs.usesColumns(argument) || Exprs.isVolatile(argument)
-                            ? outer.capture(argument)
-                            : argument)
-                    .toList();
+        List<BoundCall> resolved = bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce)).toList();
+int offset = Rels.width(rel);
+for (int i = 0; i < bound.size(); i++) {
+BoundCall call = bound.get(i);
+List<Expr> arguments = resolved.get(i).arguments().stream()
+.map(argument -> Exprs.usesColumns(argument) ? outer.capture(argument) : argument).toList();
             scans.add(new FunctionScan.SetCall(call.overload(), arguments));
             List<Expr> results = Exprs.columns(
                     call.overload().columns().stream()
                             .map(ResolvedCall.Column::type)
                             .toList(),
                     offset);
-            computed.put(calls.add(call), results.size() == 1 ? results.get(0) : new RowValue(results, call.type()));
+            computed.put(calls.column(call), results.size() == 1 ? results.get(0) : new RowValue(results, call.type()));
             offset += results.size();
         }
         if (outer.values().isEmpty()) {

@@ -302,7 +302,7 @@ final class Subqueries {
                     runner, new Definition(runner, rel, test, columns().stream().anyMatch(ResultColumn::nullable)));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
             Volatility volatility =
-                    hasSideEffects && !outer.values().isEmpty() ? Volatility.VOLATILE : Volatility.STABLE;
+                    hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs()) ? Volatility.VOLATILE : Volatility.STABLE;
             Expr subquery = new Subquery(runner, values, type, volatility);
             if (outer.scope().standalone()) {
                 planAll(subquery);

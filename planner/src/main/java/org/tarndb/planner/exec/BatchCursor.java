@@ -49,7 +49,7 @@ public final class BatchCursor implements Operator {
         if (!hasRow()) {
             return null;
         }
-        Batch rows = batch.slice(row, Math.min(maxRows, batch.size() - row));
+        Batch rows = maxRows == 1 ? batch.copyRow(row) : batch.slice(row, Math.min(maxRows, batch.size() - row));
         row += rows.size();
         return rows;
     }

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec;
 
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.expr.CompiledExpr;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +43,7 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
+private boolean orderSensitive;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
@@ -135,7 +138,25 @@ public final class ExecutionContext implements PooledContext {
     }
 
     public void setRowGoal(long rows) {
-        bindings.rowGoal = rows;
+        bindings.rowGoal = rows; }
+
+    /**
+     * Returns how many rows an operator may evaluate some expressions for at a time. PostgreSQL passes each row through
+     * the whole plan before it starts the next. Where a volatile function can reveal this, the limit is one row.
+     */
+    public int batchRows(List<CompiledExpr> expressions) {
+        for (CompiledExpr expression : expressions) {
+            if (expression.isOrderSensitive(this)) {
+                bindings.orderSensitive = true;
+                return 1;
+            }
+        }
+        return Batch.CAPACITY;
+    }
+
+    /** Returns whether some operator works row by row, so that others must not read ahead to fill a batch. */
+    public boolean isOrderSensitive() {
+        return bindings.orderSensitive;
     }
 
     @Override

@@ -32,15 +32,12 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
     @Override
     public Operator createOperator(ExecutionContext context) {
         ExpressionMemory memory = new ExpressionMemory(List.of(condition), context);
-        int maxRows = runsRowByRow(condition, context) ? 1 : Batch.CAPACITY;
+        int maxRows = context.batchRows(List.of(condition));
         BatchCursor rows = new BatchCursor(input.open(context));
         return Operator.of(() -> rows.next(maxRows), rows::close).map(batch -> {
             context.cancellation().throwIfCancelled();
             return memory.filter(batch, condition);
         });
     }
-    /** Returns whether a condition has side effects, such as taking advisory locks, that must stop at a small LIMIT. */
-    public static boolean runsRowByRow(CompiledExpr condition, ExecutionContext context) {
-        return context.rowGoal() < Batch.CAPACITY && Exprs.isVolatile(condition.source());
-    }
+    
 }

@@ -52,18 +52,20 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         private final List<CompiledExpr> expressions;
         private final ExecutionContext context;
         private final ExpressionMemory memory;
+private final int batchRows;
 
         ProjectOperator(Operator input, List<CompiledExpr> expressions, ExecutionContext context) {
             this.input = new BatchCursor(input);
             this.expressions = expressions;
             this.context = context;
             this.memory = new ExpressionMemory(expressions, context);
+this.batchRows = context.batchRows(expressions);
         }
 
         @Override
         public @Nullable Batch next() {
             context.cancellation().throwIfCancelled();
-            Batch batch = input.next(memory.maxRows());
+            Batch batch = input.next(Math.min(batchRows, memory.maxRows()));
             return batch == null
                     ? null
                     : memory.track(

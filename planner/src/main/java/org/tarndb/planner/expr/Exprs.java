@@ -140,7 +140,8 @@ public final class Exprs {
         return contains(expr, part -> volatility(part) == Volatility.VOLATILE);
     }
 
-    private static Volatility volatility(Expr node) {
+    /** Returns the volatility of a node, ignoring its children. */
+static Volatility volatility(Expr node) {
         if (node instanceof CompositeExpr composite) {
             return composite.volatility();
         }

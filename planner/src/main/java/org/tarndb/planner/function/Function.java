@@ -35,4 +35,13 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
     NullPolicy nullPolicy();
 
     Volatility volatility();
+
+    /** Returns whether the function draws random values, whose order matters only after {@code setseed}. */
+    default boolean isRandom() {
+        return volatility() == Volatility.VOLATILE
+                && switch (sqlName()) {
+                    case "random", "rand", "random_normal", "gen_random_uuid", "uuidv4", "uuid_generate_v4", "random_uuid" -> true;
+                    default -> false;
+                };
+    }
 }

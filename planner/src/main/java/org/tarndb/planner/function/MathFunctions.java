@@ -354,7 +354,7 @@ final class MathFunctions implements FunctionLibrary {
                     ErrorCode.INVALID_PARAMETER_VALUE,
                     "setseed parameter " + a.print(0) + " is out of allowed range [-1,1]");
         }
-        generator(a).setSeed(Double.hashCode(a.real(0)));
+        SystemFunctions.services(a).setSeed(Double.hashCode(a.real(0)));
         return "";
     }
 

@@ -101,9 +101,19 @@ public interface SessionServices {
         throw noSession();
     }
 
-    /** Returns the generator behind {@code random} and {@code setseed}. */
+    /** Returns the generator behind {@code random}. */
     default Random random() {
         throw noSession();
+    }
+
+    /** Makes the following values of {@link #random} repeatable. */
+    default void setSeed(long seed) {
+        throw noSession();
+    }
+
+    /** Returns whether {@link #setSeed} has been called. */
+    default boolean isSeeded() {
+        return false;
     }
 
     /** Returns the current time in epoch microseconds, adjusted to be greater than the previous result. */

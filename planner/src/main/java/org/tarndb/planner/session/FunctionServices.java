@@ -23,7 +23,8 @@ final class FunctionServices implements SessionServices {
     private final DefaultSession session;
     private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
-    private long lastMicros;
+    private boolean seeded;
+private long lastMicros;
     private Consumer<String> notices = message -> {};
 
     FunctionServices(DefaultSession session) {
@@ -130,8 +131,18 @@ final class FunctionServices implements SessionServices {
         if (random == null) {
             random = new Random(env().entropy().nextLong());
         }
-        return random;
-    }
+        return random; }
+
+@Override
+public void setSeed(long seed) {
+random().setSeed(seed);
+seeded = true;
+}
+
+@Override
+public boolean isSeeded() {
+return seeded;
+}
 
     @Override
     public long ascendingMicros() {

@@ -55,6 +55,17 @@ public final class Batch {
         }
         return select(kept, count);
     }
+    /** Returns one row as a batch of one position, so that the vectors computed from it are small. */
+    public Batch copyRow(int row) {
+        if (positions == 1) {
+            return this;
+        }
+        Batch copy = of(new ColumnVector[columns.length], 1);
+        int[] source = {position(row)};
+        Arrays.setAll(copy.columns, column -> columns[column].gather(source, copy));
+        return copy;
+    }
+
     /** Returns a view of the rows whose positions pass a test, which is called once per row, in order. */
     public Batch filter(IntPredicate test) {
         int[] kept = new int[size];

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.dml;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -139,9 +140,10 @@ public final class TargetTable {
     /** Binds a SET clause. {@code placement} translates each bound expression to the numbering of the plan. */
     List<ColumnValue> updateValues(
             List<Assignment> assignments, ExpressionBinder binder, UnaryOperator<Expr> placement) {
-        SortedMap<Integer, ColumnValue> row = new TreeMap<>();
-        for (Assignment assignment : assignments) {
+        // Values are placed, and therefore evaluated, in column order.
+SortedMap<Integer, Supplier<Expr>> row = new TreeMap<>(); for (Assignment assignment : assignments) {
             ValueBinder values = valuesOf(assignment, binder, placement);
+boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i);
                 int ordinal = NameResolver.requireColumn(table, name);
@@ -150,20 +152,18 @@ public final class TargetTable {
                     throw errorAt(
                             name, ErrorCode.GENERATED_ALWAYS, "column \"" + name + "\" can only be updated to DEFAULT");
                 }
-                if (row.put(ordinal, value == null ? defaultOf(ordinal) : new ColumnValue(ordinal, value)) != null) {
-                    throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\"");
-                }
-            }
-        }
-        return List.copyOf(row.values());
+                Expr assigned = value == null ? DefaultBinder.bind(column(ordinal), context) : value;
+if (row.put(ordinal, () -> placed ? assigned : placement.apply(assigned)) != null) {
+                    throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\""); } } }
+return row.entrySet().stream().map(entry -> new ColumnValue(entry.getKey(), entry.getValue().get())).toList();
     }
 
     private ValueBinder valuesOf(Assignment assignment, ExpressionBinder binder, UnaryOperator<Expr> placement) {
         if (assignment.columns().size() == 1) {
-            return valuesOf(List.of(assignment.value()), binder, placement);
+            return valuesOf(List.of(assignment.value()), binder, UnaryOperator.identity());
         }
         if (assignment.value() instanceof RowConstructor row) {
-            return valuesOf(row.values(), binder, placement);
+            return valuesOf(row.values(), binder, UnaryOperator.identity());
         }
         Expr row = placement.apply(binder.bindRow(((ScalarSubquery) assignment.value()).query()));
         if (Exprs.isVolatile(row)) { // Each field would run the subquery again.

@@ -72,8 +72,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
                 // Another copy of this join may have run since the last call.
                 context.bind(plan.correlationId(), leftBatch.row(leftRow));
             }
-            while (!output.isFull()) {
-                context.cancellation().throwIfCancelled();
+            while (!isOutputReady()) { context.cancellation().throwIfCancelled();
                 if (right == null && !startRow()) {
                     break;
                 }
@@ -82,7 +81,11 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             return output.isEmpty() ? null : output.build();
         }
 
-        /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
+        private boolean isOutputReady() {
+return context.isOrderSensitive() ? !output.isEmpty() : output.isFull();
+}
+
+/** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
         private boolean startRow() {
             while (leftBatch == null || leftRow >= leftBatch.size()) {
                 leftBatch = left.next();
@@ -98,10 +101,9 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             return true;
         }
 
-        /** Reads matches for the current left row until there are no more or the output batch is full. */
+        /** Reads matches for the current left row until there are no more or the output batch is ready. */
         private void advance() {
-            while (!output.isFull()) {
-                if (rightBatch == null || rightRow >= rightBatch.size()) {
+            while (!isOutputReady()) { if (rightBatch == null || rightRow >= rightBatch.size()) {
                     rightBatch = right == null ? null : right.next();
                     rightRow = 0;
                     if (rightBatch == null) {
@@ -152,7 +154,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         @Override
         public void offerFilter(int column, RuntimeFilter filter) {
-            if (column < leftColumns) {
+            if (column < leftColumns && !context.isOrderSensitive()) {
                 left.offerFilter(column, filter);
             }
         }

@@ -32,7 +32,8 @@ final class JoinProbe implements Operator {
 
     private final int[] pairLeft = new int[Batch.CAPACITY];
     private final int[] pairRight = new int[Batch.CAPACITY];
-    private int pairs;
+    private final int maxPairs;
+private int pairs;
 
     private BatchCursor left;
     /** The left rows for the next pass, each with a flag for whether it has matched. Null in the last pass. */
@@ -57,7 +58,9 @@ final class JoinProbe implements Operator {
         this.table = table;
         this.context = context;
         CompiledExpr condition = join.condition();
-        this.expressions = new ExpressionMemory(condition == null ? List.of() : List.of(condition), context);
+        List<CompiledExpr> conditions = condition == null ? List.of() : List.of(condition);
+this.expressions = new ExpressionMemory(conditions, context);
+this.maxPairs = context.batchRows(conditions);
         if (condition != null) {
             Exprs.collectColumns(condition.source(), conditionColumns);
         }
@@ -114,7 +117,7 @@ final class JoinProbe implements Operator {
     }
 
     private @Nullable Batch nextLeft() {
-        Batch batch = left.next();
+        Batch batch = left.next(maxPairs == 1 ? 1 : Integer.MAX_VALUE);
         if (batch == null) {
             return null;
         }
@@ -130,14 +133,14 @@ final class JoinProbe implements Operator {
         boolean[] matched = leftMatched.values();
         boolean needsOneMatch = !kind.outputsRight();
         pairs = 0;
-        while (leftRow < batch.size() && pairs < Batch.CAPACITY) {
+        while (leftRow < batch.size() && pairs < maxPairs) {
             int position = batch.position(leftRow);
             int row = candidate == JoinTable.NONE ? table.first(leftKeys, position) : candidate;
             if (needsOneMatch && row != JoinTable.NONE && (matched[position] || join.condition() == null)) {
                 matched[position] = true;
                 row = JoinTable.NONE;
             }
-            for (; row != JoinTable.NONE && pairs < Batch.CAPACITY; row = table.next(row)) {
+            for (; row != JoinTable.NONE && pairs < maxPairs; row = table.next(row)) {
                 pairLeft[pairs] = position;
                 pairRight[pairs++] = row;
             }

@@ -56,7 +56,7 @@ final class ScanOperator implements Operator {
         this.conditions = filter == null ? List.of() : filter.conjuncts();
         this.memory = new ExpressionMemory(conditions, context);
         this.stepKeys = decoder.needsKeys() ? new byte[MAX_STEP][] : null;
-        if (filter != null && Filter.runsRowByRow(filter, context)) {
+        if (context.batchRows(conditions) == 1) {
             this.blockRows = 1;
             this.growth = 1;
         } else if ((filter == null || context.view().tracksReads()) && context.rowGoal() < FIRST_BLOCK) {

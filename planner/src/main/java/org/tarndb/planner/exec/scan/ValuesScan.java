@@ -65,7 +65,12 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
             context.cancellation().throwIfCancelled();
             BatchBuilder builder = new BatchBuilder(types);
             while (nextRow < rows.size() && !builder.isFull()) {
-                builder.add(memory.track(1, () -> evaluate(rows.get(nextRow++))));
+                List<CompiledExpr> row = rows.get(nextRow);
+boolean alone = context.batchRows(row) == 1;
+if (alone && !builder.isEmpty()) { break; }
+nextRow++;
+builder.add(memory.track(1, () -> evaluate(row)));
+if (alone) { break; }
             }
             return builder.build();
         }

@@ -1,5 +1,8 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.rel.logical.LogicalProject;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +85,9 @@ public final class LogicalRules {
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
     private static @Nullable RelNode applyFirstRule(RelNode rel) {
+if (rel instanceof LogicalFilter filter && filter.getInput() instanceof LogicalProject project && Rels.isVolatile(project)) {
+return pushBelowVolatileColumns(filter, project);
+}
         for (RelOptRule rule : RULES) {
             RuleCall call = match(rule.getOperand(), rel);
             if (call != null && rule.matches(call) && isSafe(call)) {
@@ -94,7 +100,18 @@ public final class LogicalRules {
         return null;
     }
 
-    /** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
+    /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
+private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, LogicalProject project) {
+List<RexNode> below = new ArrayList<>();
+List<RexNode> above = new ArrayList<>();
+for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+RexNode pushed = RelOptUtil.pushPastProject(conjunct, project);
+if (RexUtil.isDeterministic(pushed)) { below.add(pushed); } else { above.add(conjunct); }
+}
+return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(project, input -> Rels.filter(input, below)), above);
+}
+
+/** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
     private static @Nullable RuleCall match(RelOptRuleOperand pattern, RelNode rel) {
         if (!pattern.matches(rel)) {
             return null;
