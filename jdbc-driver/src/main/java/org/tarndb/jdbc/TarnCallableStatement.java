@@ -70,12 +70,9 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
     }
 
     @Override
-    protected void run() throws SQLException {
+    protected Outcome run() throws SQLException {
         output = null;
-        super.run();
-        if (output != null) {
-            output.next();
-        }
+        Outcome outcome = super.run(); if (output != null) { output.next(); } return outcome;
     }
 
     @Override

@@ -116,25 +116,22 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         }
     }
 
-    protected void run() throws SQLException {
+    protected Outcome run() throws SQLException {
         requireOpen();
         requireAllSet();
-        startExecution();
-        executePrepared(prepared, parameters);
+        startExecution(); return executePrepared(prepared, parameters);
     }
 
     @Override
     public ResultSet executeQuery() throws SQLException {
         requireResultKind(true);
-        run();
-        return requireResultSet();
+        return run().requireResultSet();
     }
 
     @Override
     public long executeLargeUpdate() throws SQLException {
         requireResultKind(false);
-        run();
-        return getLargeUpdateCount();
+        return run().updateCount();
     }
 
     @Override
@@ -144,8 +141,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public boolean execute() throws SQLException {
-        run();
-        return hasResultSet();
+        return run().resultSet() != null;
     }
 
     @Override
@@ -198,8 +194,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
                     Arrays.fill(counts, 1, counts.length, 1);
                     break;
                 }
-                executePrepared(prepared, parameterSets.get(i));
-                counts[i] = getLargeUpdateCount();
+                counts[i] = executePrepared(prepared, parameterSets.get(i)).updateCount();
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts, autoCommitted);
             }

@@ -49,6 +49,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     private final @Nullable TarnStatement statement;
     private final long maxRows;
     private final Cancellation cancellation;
+private final boolean tookEffect;
 
     /** The 1-based number of the current row, or the row count once the cursor is past the end. */
     private long position;
@@ -60,6 +61,8 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     private int fetchSize;
     private volatile boolean closed;
+/** Whether the application has closed the result set itself, rather than its statement or connection. */
+private volatile boolean dismissed;
 
     /** The same object as {@link #rows} if the result set is scrollable, or else null. */
     private final @Nullable ScrollableRows buffer;
@@ -77,15 +80,15 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
      * @param statement the owning statement, or null if there is none
      * @param maxRows the row limit, or 0 for none
      * @param cancellation the token of the execution that produced the rows
-     */
+ * @param tookEffect whether that execution may have changed something
+ */
     TarnResultSet(
             TarnConnection connection,
             @Nullable TarnStatement statement,
             Rows rows,
             ResultLayout layout,
             long maxRows,
-            boolean scrollable,
-            Cancellation cancellation) {
+            boolean scrollable, Cancellation cancellation, boolean tookEffect) {
         this.buffer = scrollable ? connection.session().materialize(rows, maxRows) : null;
         this.rows = buffer == null ? rows : buffer;
         this.layout = layout;
@@ -93,15 +96,19 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         this.connection = connection;
         this.statement = statement;
         this.maxRows = maxRows;
-        this.cancellation = cancellation;
+        // Complete rows cannot be canceled, because their statement may have committed.
+this.cancellation = rows.isStreaming() ? cancellation : Cancellation.never();
+this.tookEffect = tookEffect;
     }
 
     /**
      * Creates a forward-only result set without an owning statement, for metadata, generated keys or array elements.
      */
-    TarnResultSet(TarnConnection connection, Rows rows) {
-        this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 0, false, Cancellation.never());
-    }
+    TarnResultSet(TarnConnection connection, Rows rows) { this(connection, rows, false); }
+
+TarnResultSet(TarnConnection connection, Rows rows, boolean tookEffect) {
+this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 0, false, Cancellation.never(), tookEffect);
+}
 
     @Override
     public boolean next() throws SQLException {
@@ -118,7 +125,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             return onRow;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             onRow = false;
-            throw SqlErrors.of(e);
+            throw report(SqlErrors.of(e));
         } finally {
             connection.unlockSession();
         }
@@ -140,6 +147,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     @Override
     public void close() throws SQLException {
+dismissed = true;
         if (!closed) {
             release();
             if (statement != null) {
@@ -170,11 +178,15 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     }
 
     private void requireOpen() throws SQLException {
-        if (closed) {
-            throw SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "result set is closed");
-        }
-        connection.requireOpen();
-    }
+        if (closed || connection.isClosed()) {
+SQLException error = closed ? SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "result set is closed") : SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
+throw !dismissed && (statement == null || statement.isClosed()) ? report(error) : error;
+}
+}
+
+private SQLException report(SQLException error) {
+return tookEffect ? TarnStatement.lostResult(error) : error;
+}
 
     private SQLException noCurrentRowError() {
         try {
@@ -215,7 +227,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             }
             return peeked;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            throw SqlErrors.of(e);
+            throw report(SqlErrors.of(e));
         } finally {
             connection.unlockSession();
         }
@@ -284,7 +296,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             return onRow;
         } catch (RuntimeException | OutOfMemoryError e) {
             onRow = false;
-            throw SqlErrors.of(e);
+            throw report(SqlErrors.of(e));
         } finally {
             connection.unlockSession();
         }

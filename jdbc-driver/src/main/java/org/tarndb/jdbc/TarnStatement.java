@@ -46,6 +46,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     private @Nullable TarnResultSet resultSet;
     private @Nullable ResultLayout layout;
     private long updateCount = NO_UPDATE_COUNT;
+/** Whether the current rows belong to an execution that may have changed something. */
+private boolean tookEffect;
     /** The results that {@link #getMoreResults} has not reached yet. */
     private Iterator<Result> moreResults = Collections.emptyIterator();
     /** Null if the last execution requested no keys. */
@@ -115,9 +117,17 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    /** Closes the previous result set, executes a statement and stores its result. */
-    protected final void executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
-        connection.lockSession();
+    /** The first result of an execution. Unlike the statement's fields, it survives a close by another thread. */
+protected record Outcome(@Nullable TarnResultSet resultSet, long updateCount) {
+TarnResultSet requireResultSet() {
+return Objects.requireNonNull(resultSet, "query produced no result set");
+}
+}
+
+/** Closes the previous result set, executes a statement and stores its result. */
+protected final Outcome executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
+connection.lockSession();
+tookEffect = false;
         try {
             requireOpen();
             closeResultSet();
@@ -131,17 +141,21 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             reportedTenths = 0;
             connection.session().setBuildListener(this::onBuildProgress);
             connection.session().setWarningListener(this::addWarning);
-            if (prepared instanceof KeyColumns.Returning returning) {
-                storeKeys(connection.session().execute(returning.statement(), parameters, timeoutNanos, current));
-            } else {
-                Result result = connection.session().execute(prepared, parameters, timeoutNanos, current);
-                storeResult(result, current);
-                if (!result.following().isEmpty()) {
-                    moreResults = result.following().iterator();
-                }
-            }
-        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            throw SqlErrors.of(e);
+            PreparedSql statement = prepared instanceof KeyColumns.Returning returning ? returning.statement() : prepared;
+Result result = connection.session().execute(statement, parameters, timeoutNanos, current);
+tookEffect = result.rows() != null && statement.hasEffects();
+if (prepared instanceof KeyColumns.Returning) {
+storeKeys(result);
+} else {
+if (!result.following().isEmpty()) {
+tookEffect = true;
+moreResults = result.following().iterator();
+}
+storeResult(result, current);
+}
+return new Outcome(resultSet, updateCount);
+} catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setBuildListener(IGNORE_PROGRESS);
@@ -150,7 +164,12 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    /** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
+    /** Converts the error for a result whose statement has taken effect, so that the application does not just retry. */
+static SQLException lostResult(SQLException error) {
+return SqlErrors.of(SqlErrors.unwrap(error).orElseThrow().asUnknownOutcome("statement has completed, but its result is unavailable"));
+}
+
+/** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
     private void storeKeys(Result result) {
         try (Rows rows = Objects.requireNonNull(result.rows())) {
             if (keys == null) {
@@ -167,7 +186,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         if (rows != null) {
             ResultLayout columns = ResultLayout.of(connection, rows.columns(), layout);
             layout = columns;
-            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current);
+            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current, tookEffect);
             if (holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT) {
                 connection.closeWithTransaction(resultSet);
             }
@@ -208,8 +227,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         startExecution();
         PreparedSql prepared = prepare(sql, null);
         requireQuery(prepared);
-        executePrepared(prepared, NO_PARAMETERS);
-        return requireResultSet();
+        return executePrepared(prepared, NO_PARAMETERS).requireResultSet();
     }
 
     @Override
@@ -219,8 +237,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     private boolean executeWithKeys(String sql, @Nullable KeyColumns requested) throws SQLException {
         startExecution();
-        executePrepared(prepare(sql, requested), NO_PARAMETERS);
-        return resultSet != null;
+        return executePrepared(prepare(sql, requested), NO_PARAMETERS).resultSet() != null;
     }
 
     @Override
@@ -232,8 +249,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         startExecution();
         PreparedSql prepared = prepare(sql, requested);
         requireNoQuery(prepared);
-        executePrepared(prepared, NO_PARAMETERS);
-        return Math.max(0, updateCount); // The count is -1 if a script starts with a query.
+        // The count is -1 if a script starts with a query.
+return Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
     }
 
     @Override
@@ -291,10 +308,9 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         requireOpen();
         connection.lockSession();
         try {
-            return new TarnResultSet(
-                    connection, keys == null ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS) : keys.open());
-        } catch (TarnException e) {
-            throw SqlErrors.of(e);
+            return new TarnResultSet(connection, keys == null ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS) : keys.open(), keys != null);
+} catch (TarnException e) {
+throw lostResult(SqlErrors.of(e));
         } finally {
             connection.unlockSession();
         }
@@ -302,17 +318,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
 
     // Results
 
-    protected final TarnResultSet requireResultSet() {
-        TarnResultSet open = resultSet;
-        if (open == null) {
-            throw new IllegalStateException("query produced no result set");
-        }
-        return open;
-    }
-
-    protected final boolean hasResultSet() {
-        return resultSet != null;
-    }
+    
 
     /** Returns whether any result set of this statement is still open. */
     protected final boolean hasOpenRows() {
@@ -370,10 +376,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
                 closeRetainedResultSets();
             }
             if (moreResults.hasNext()) {
-                storeResult(moreResults.next(), cancellation);
-            }
-            return resultSet != null;
-        } finally {
+                storeResult(moreResults.next(), cancellation); } return resultSet != null; } catch (RuntimeException | OutOfMemoryError e) { throw lostResult(SqlErrors.of(e)); } finally {
             connection.unlockSession();
         }
     }
@@ -421,8 +424,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
             try {
                 PreparedSql prepared = prepare(statements.get(i), null);
                 requireNoQuery(prepared);
-                executePrepared(prepared, NO_PARAMETERS);
-                counts[i] = Math.max(0, updateCount);
+                counts[i] = Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts, autoCommitted);
             }

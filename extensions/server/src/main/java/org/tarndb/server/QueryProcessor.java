@@ -128,7 +128,7 @@ final class QueryProcessor {
     private void fail(TarnException error) throws IOException {
         boolean fatal = in.isBroken() || !session.isOpen();
         // The reason for a termination must not hide that a commit may have succeeded.
-        if (fatal && error.code() != ErrorCode.OUTCOME_UNKNOWN) {
+        if (fatal && !error.code().sqlState().equals(ErrorCode.OUTCOME_UNKNOWN.sqlState())) {
             throw error;
         }
         remote.abort(error);

@@ -14,7 +14,12 @@ public interface PreparedSql {
 
     StatementKind kind();
 
-    /** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
+    /** Returns whether a successful execution may have changed something, which an error in its rows does not undo. */
+default boolean hasEffects() {
+return true;
+}
+
+/** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
     List<ResultColumn> columns();
 
     /** Returns the parameter types, inferred from the expressions that use the parameters. */

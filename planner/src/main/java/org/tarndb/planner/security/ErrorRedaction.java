@@ -1,5 +1,13 @@
 package org.tarndb.planner.security;
 
+import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.Locale;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -19,10 +27,13 @@ import org.tarndb.storage.error.TarnException;
 
 /** Removal of passwords, row values and the statements of other users from errors. */
 public final class ErrorRedaction {
-    /** The SQLSTATEs of constraint, concurrency and corruption errors, whose details may quote rows or statements. */
-    private static final Pattern REVEALING = Pattern.compile("(23|40|XX)...|55P03");
+    /** The SQLSTATEs of concurrency and corruption errors, whose details may quote rows or statements. */
+    private static final Pattern REVEALING = Pattern.compile("(40|XX)...|55P03");
 
-    private ErrorRedaction() {}
+    /** The SQLSTATEs of failed expressions and conversions, whose messages may quote the value. */
+private static final Pattern DATA_ERROR = Pattern.compile("(22|38)...|54000");
+
+private ErrorRedaction() {}
 
     /** Replaces a parse error, which may quote any token, if the statement contains a password. */
     public static TarnException withoutPassword(TarnException error, String sql) {
@@ -36,20 +47,56 @@ public final class ErrorRedaction {
     }
 
     /**
-     * Removes a revealing detail. A constraint violation keeps its detail if the user may read all tables involved.
+     * Removes the values of rows that a user may not read, and the statements of other users. The result has no cause,
+     * because a cause would still hold them.
      *
      * @param statement the failed statement, or null for a commit
      */
     public static TarnException forUser(
             TarnException error, Authorizer user, @Nullable Statement statement, RequiredPrivileges privileges) {
         String state = error.code().sqlState();
-        boolean ownsTable = statement instanceof AlterTable || statement instanceof CreateIndex;
-        if (state.startsWith("23") && (ownsTable || canReadModifiedTables(user, privileges))) {
-            return error;
+        String message = error.primaryMessage();
+        boolean showsDetail = true;
+        if (error.code() == ErrorCode.LOCK_NOT_AVAILABLE || error.code() == ErrorCode.INTERRUPTED) {
+            message = message.replaceFirst("(?s)(?<= lock) on .*", "");
+            showsDetail = false;
+        } else if (DATA_ERROR.matcher(state).matches() && (statement instanceof Reindex || changesHiddenRows(user, privileges))) {
+            return new TarnException(error.code(), error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                 .withDetail("The message is withheld because it may quote a row that the user cannot read.");
+        } else if (DATA_ERROR.matcher(state).matches()) {
+            showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
+        } else if (state.startsWith("23")) {
+            showsDetail = statement instanceof AlterTable || statement instanceof CreateIndex ? ownsSubject(error, user) : canReadModifiedTables(user, privileges);
+        } else if (REVEALING.matcher(state).matches()) {
+            showsDetail = false;
         }
-        return REVEALING.matcher(state).matches() || error.code() == ErrorCode.INTERRUPTED
-                ? error.withDetail(null)
-                : error;
+        return error.wrap(error.code(), message).withDetail(showsDetail ? error.detail() : null).withoutCause();
+    }
+
+    /** Returns false if DDL on the user's table has violated a foreign key of another user's table. */
+    private static boolean ownsSubject(TarnException error, Authorizer user) {
+        TarnException.Subject subject = error.subject();
+        SchemaObject table = subject == null ? null : user.catalog().object(new TableName(subject.schema(), subject.table()));
+        return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);
+    }
+
+    private static boolean isHiddenTarget(Requirement required, Authorizer user) {
+        return required.privilege() != Privilege.SELECT && !user.has(required.object(), Privilege.SELECT);
+    }
+
+    /** Returns whether checks, generated columns or index expressions may run on stored rows that the user cannot read. */
+    private static boolean changesHiddenRows(Authorizer user, RequiredPrivileges privileges) {
+        Set<SchemaObject> tables = new HashSet<>();
+        for (Requirement required : privileges.requirements()) {
+            if (required.privilege() == Privilege.UPDATE || required.privilege() == Privilege.DELETE) {
+                addWithReferencing(required.object(), user.catalog(), ErrorRedaction::changesRows, tables);
+            }
+        }
+        return tables.stream().anyMatch(table -> !user.has(table, Privilege.SELECT));
+    }
+
+    private static boolean changesRows(ForeignKeyDef key) {
+        return Stream.of(key.onDelete(), key.onUpdate()).anyMatch(action -> action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT);
     }
 
     private static boolean canReadModifiedTables(Authorizer user, RequiredPrivileges privileges) {
@@ -68,9 +115,13 @@ public final class ErrorRedaction {
 
     /** Adds a table and all tables that reference it, directly or indirectly. */
     static void addWithReferencing(SchemaObject table, Catalog catalog, Set<SchemaObject> tables) {
-        if (tables.add(table)) {
-            catalog.referencesTo(table.id())
-                    .forEach(reference -> addWithReferencing(reference.table(), catalog, tables));
-        }
+        addWithReferencing(table, catalog, key -> true, tables);
+}
+
+private static void addWithReferencing(SchemaObject table, Catalog catalog, Predicate<ForeignKeyDef> follows, Set<SchemaObject> tables) {
+if (tables.add(table)) {
+catalog.referencesTo(table.id()).stream().filter(reference -> follows.test(reference.key()))
+.forEach(reference -> addWithReferencing(reference.table(), catalog, follows, tables));
+}
     }
 }

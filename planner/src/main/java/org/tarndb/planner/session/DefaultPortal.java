@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.statement.CommandPlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -106,17 +107,30 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         if (rows != null) {
             failed = true;
-            cancellation.throwIfCancelled();
-            if (!rows.next()) {
-                close();
-            }
+            if (rows.isStreaming() || !isCommand()) {
+cancellation.throwIfCancelled();
+}
+if (!advance(rows)) { close(); }
             failed = false;
         }
-        return rows;
-    }
+        return rows; }
 
-    @Override
-    public String tag(long fetchedRows) {
+/** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+private boolean isCommand() {
+DefaultPreparedSql prepared = statement.prepared();
+return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+}
+
+private boolean advance(Rows source) {
+try {
+return source.next();
+} catch (TarnException e) {
+DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
+throw prepared.session().identity().redact(e, prepared);
+}
+}
+
+@Override public String tag(long fetchedRows) {
         return switch (command) {
             case "SELECT", "INSERT 0", "UPDATE", "DELETE", "MERGE", "COPY", "FETCH", "MOVE" ->
                 command + " " + (updateCount + fetchedRows);

@@ -1,5 +1,11 @@
 package org.tarndb.planner.session;
 
+import java.util.regex.Pattern;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.command.ExplainPlan;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +42,9 @@ import org.tarndb.storage.type.SqlType;
  * thread-safe.
  */
 final class DefaultPreparedSql implements PreparedSql {
-    private final DefaultSession session;
+    private static final Pattern READING_COMMAND = Pattern.compile("SHOW|CHECK TABLE|FETCH|SELECT");
+
+private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
@@ -86,12 +94,31 @@ final class DefaultPreparedSql implements PreparedSql {
         return this;
     }
 
-    /** Returns whether the current plan can be used for some parameter values. */
+    /** Returns the privileges that the statement needs. Those of an untyped statement are known once it has run. */
+RequiredPrivileges privileges() {
+return typed().privileges();
+}
+
+@Override
+public boolean hasEffects() {
+StatementPlan plan = typed().plan();
+if (plan instanceof ExplainPlan explain) {
+return explain.options().analyze() && !(explain.explained() instanceof QueryPlan);
+}
+
+return plan instanceof CommandPlan command ? !READING_COMMAND.matcher(command.command()).lookingAt() : !(plan instanceof QueryPlan);
+}
+
+/** Returns whether the current plan can be used for some parameter values. */
     boolean accepts(Parameters values) {
         return fixedTypes || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
     }
 
-    private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
+    private PlannedStatement typed() {
+return retyped == null || isTyped() ? planned : retyped.planned;
+}
+
+private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
         if (planned.plan() instanceof UntypedPlan untyped) {
             return untyped.kind();
         }

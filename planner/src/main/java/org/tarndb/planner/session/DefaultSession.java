@@ -329,7 +329,7 @@ public final class DefaultSession implements Session {
         Result result = null;
         try {
             running = context;
-            result = export(run(prepared, context), prepared.planned().plan(), context);
+            result = prepared.planned().plan() instanceof ExportPlan plan ? export(prepared, plan, context) : run(prepared, context);
         } finally {
             running = null;
             if (transaction.commitsEachStatement()) {
@@ -373,15 +373,17 @@ public final class DefaultSession implements Session {
                 : engine.database().stores().pin();
     }
 
-    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
-    private static Result export(Result result, StatementPlan plan, StatementContext context) {
-        if (!(plan instanceof ExportPlan export)) {
-            return result;
-        }
-        try (Rows rows = Objects.requireNonNull(result.rows())) {
-            return Result.ofCount(export.export(rows, context));
-        }
-    }
+    /** Passes the rows of COPY TO to their destination. If that fails, the changes of the source are undone. */
+private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
+long[] count = new long[1];
+Runnable copy = () -> {
+try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
+count[0] = plan.export(rows, context);
+}
+};
+if (plan.source() instanceof QueryPlan) { copy.run(); } else { new CommandSession(this, prepared.parsed(), context).atomically(copy); }
+return Result.ofCount(count[0]);
+}
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().executable();
@@ -425,13 +427,12 @@ public final class DefaultSession implements Session {
     private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
             StatementPlan plan = currentPlan(prepared, scope.view(), context);
-            return plan instanceof LockingPlan locking
-                    ? locking.open(scope, context)
-                    : ((QueryPlan) plan).open(scope.view(), context);
-        });
-        if (!transaction.commitsEachStatement()) {
-            transaction.viewForQuery(context.cancellation());
-        }
+            Rows locked = plan instanceof LockingPlan locking ? locking.open(scope, context) : ((QueryPlan) plan).open(scope.view(), context);
+if (!transaction.commitsEachStatement()) {
+scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
+}
+return locked;
+});
         return Result.ofRows(rows);
     }
 

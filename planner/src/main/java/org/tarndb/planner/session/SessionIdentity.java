@@ -136,6 +136,6 @@ final class SessionIdentity {
                         error,
                         authorizer(),
                         failed.parsed().statement(),
-                        failed.planned().privileges());
+                        failed.privileges());
     }
 }

@@ -142,8 +142,8 @@ public final class IndexEntries {
             }
             throw e.wrap(
                     e.code(),
-                    "could not evaluate expression of index \"" + index.name() + "\" for row "
-                            + table.describeKey(rowKey) + " of table \"" + table.name() + "\": " + e.primaryMessage());
+                    "could not evaluate expression of index \"" + index.name() + "\": " + e.primaryMessage())
+.withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \"" + table.name() + "\".");
         }
     }
 

@@ -294,7 +294,12 @@ public final class IndexBuild {
         }
     }
 
-    /** The parts of the status whose changes are reported to listeners. */
+    /** Returns the error for a statement that fails although its build may complete or resume. */
+public TarnException unknownOutcome(TarnException cause) {
+return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown").withHint("Check information_schema.tarn_index_builds.");
+}
+
+/** The parts of the status whose changes are reported to listeners. */
     private record Milestone(
             BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitReason, long percent, boolean ended) {}
 
@@ -355,7 +360,7 @@ public final class IndexBuild {
      *
      * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
      * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the build has ended; {@code DATABASE_READ_ONLY},
-     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, {@code INTERRUPTED} or the cancellation's reason
+     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<BuildSettings> change, Cancellation waitCancellation) {
         if (foreignKey != null && !isIndexBuilding()) {
@@ -378,7 +383,7 @@ public final class IndexBuild {
         do {
             commit = pipeline.prepare(preparation, null);
             apply(Objects.requireNonNull(changed.get()));
-            commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
+            try { commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation); } catch (TarnException e) { throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet"); }
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
     }

@@ -261,12 +261,14 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         // A publication passes all its options, so strip the layout options.
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
-        return translate(location, () -> {
-            try (TableHandle target =
-                    TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
-                SnapshotExpiry expiry = new SnapshotExpiry(call, target);
-                return ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan));
-            }
+        return translate(location, () -> { try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
+SnapshotExpiry expiry = new SnapshotExpiry(call, target);
+try {
+return translate(location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
+} catch (TarnException e) {
+throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "versions have expired, but some files may remain: " + e.primaryMessage()).withHint("Repeat the statement.") : e;
+}
+}
         });
     }
 
@@ -331,16 +333,19 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             // The format may use its own threads, but warnings must be delivered in the calling thread.
             Queue<String> warnings = new ConcurrentLinkedQueue<>();
             SnapshotCall collecting = new SnapshotCall(call.env(), call.access(), warnings::add, call.cancellation());
-            try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
-                return publish(locations, collecting, handle);
-            } finally {
+            List<PublishedTable> published = new ArrayList<>();
+try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
+                publish(locations, collecting, handle, published);
+return published;
+} catch (TarnException e) {
+throw published.isEmpty() || e.code() == ErrorCode.PUBLICATION_OUTDATED ? e : e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "only some tables were published: " + e.primaryMessage());
+} finally {
                 warnings.forEach(call.warnings());
             }
         }
 
-        private List<PublishedTable> publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle) {
-            UUID id = call.env().entropy().nextUuid();
-            List<PublishedTable> published = new ArrayList<>();
+        private void publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle, List<PublishedTable> published) {
+UUID id = call.env().entropy().nextUuid();
             for (int i = 0; i < locations.size(); i++) {
                 published.add(format.publish(new TableExport(
                         call,
@@ -351,9 +356,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                         request.tables().get(i),
                         handle.table(locations.get(i).prefix(), format.naming()),
                         handle.manifests(),
-                        request.listener())));
-            }
-            return published;
+                        request.listener()))); }
         }
     }
 }

@@ -75,7 +75,9 @@ final class SnapshotExpiry {
         return new ExpiredSnapshots(expired, files, bytes, orphans);
     }
 
-    /** Honors {@code gc.enabled=false}, which other programs set when tables share files. */
+    boolean hasRemovedVersions() { return expired > 0; }
+
+/** Honors {@code gc.enabled=false}, which other programs set when tables share files. */
     private void requireDeletable(TableMetadata metadata) {
         if (!metadata.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
             throw new TarnException(

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.env.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,8 +20,8 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 /** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
     /**
-     * How long a canceled statement waits for its build to be removed. A build stops within about 100 ms and then
-     * commits its cleanup. The wait is bounded because that commit can queue behind an unconfirmed commit indefinitely.
+     * How long a canceled statement waits for its build to be removed while commits are unconfirmed. The cleanup can
+     * queue behind such a commit indefinitely.
      */
     private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -100,29 +101,38 @@ final class OnlineBuilds {
      *
      * <p>Canceling the statement or reaching its timeout also cancels the build. If the build has already completed by
      * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the build continues.
-     */
-    static void await(IndexBuild build, String statement, SessionControl session) {
-        try {
-            build.await(session.cancellation(), session.buildListener()::onProgress);
-        } catch (TarnException e) {
-            boolean statementCanceled = e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
-            if (!statementCanceled
-                    || cancelAndAwaitRemoval(build, statement + " was aborted: " + e.primaryMessage(), session)) {
-                throw e;
-            }
-        }
-    }
+*
+* @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
+*/
+static void await(IndexBuild build, String statement, SessionControl session) {
+try {
+build.await(session.cancellation(), session.buildListener()::onProgress);
+} catch (TarnException e) {
+if (isStatementCanceled(e)) {
+build.cancel(statement + " was aborted: " + e.primaryMessage());
+awaitRemoval(build, session);
+}
+if (build.status().phase() == BuildPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
+return;
+}
+throw build.isEnded() && build.status().phase() != BuildPhase.DONE && !build.existsIn(session.database().confirmed().catalog()) ? e : build.unknownOutcome(e);
+}
+}
 
-    /**
-     * Cancels a build and waits briefly for its cleanup, so that the failed statement leaves the index name available.
-     *
-     * @return false if the build completed before it could be canceled
-     */
-    private static boolean cancelAndAwaitRemoval(IndexBuild build, String reason, SessionControl session) {
-        build.cancel(reason);
-        build.awaitEnded(session.database().env().clock().deadlineAfter(REMOVAL_TIMEOUT_NANOS));
-        return build.status().phase() != BuildPhase.DONE;
-    }
+/** Returns whether an error, or the cause of an unknown outcome, is a cancel request or a timeout. */
+static boolean isStatementCanceled(TarnException error) {
+ErrorCode code = error.code() == ErrorCode.OUTCOME_UNKNOWN && error.getCause() instanceof TarnException cause ? cause.code() : error.code();
+return code == ErrorCode.QUERY_CANCELED || code == ErrorCode.QUERY_TIMEOUT;
+}
+
+/** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
+private static void awaitRemoval(IndexBuild build, SessionControl session) {
+Clock clock = session.database().env().clock();
+boolean ended;
+do {
+ended = build.awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
+} while (!ended && session.database().limbo().isEmpty() && !session.database().isReplicated());
+}
 
     /**
      * Cancels a build and waits for it to end. Must be called outside a transaction.
@@ -135,9 +145,7 @@ final class OnlineBuilds {
         try {
             build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
-            if (!build.isEnded()) {
-                throw e;
-            }
+            if (!build.isEnded()) { throw build.unknownOutcome(e); }
         }
         return !build.existsIn(session.database().confirmed().catalog());
     }

@@ -109,8 +109,8 @@ final class ReindexPlan implements CommandPlan {
             try {
                 OnlineBuilds.await(build, "REINDEX " + node.target() + " " + node.name(), session);
             } catch (TarnException e) {
-                if (!build.isEnded() || isStatementCanceled(e)) {
-                    if (isStatementCanceled(e)) {
+                if (!build.isEnded() || OnlineBuilds.isStatementCanceled(e)) {
+                    if (OnlineBuilds.isStatementCanceled(e)) {
                         builds.forEach(other -> other.cancel("REINDEX was aborted: " + e.primaryMessage()));
                     }
                     throw e;
@@ -126,9 +126,7 @@ final class ReindexPlan implements CommandPlan {
         }
     }
 
-    private static boolean isStatementCanceled(TarnException e) {
-        return e.code() == ErrorCode.QUERY_CANCELED || e.code() == ErrorCode.QUERY_TIMEOUT;
-    }
+    
 
     private static TarnException combine(List<TarnException> failures) {
         TarnException first = failures.get(0);
