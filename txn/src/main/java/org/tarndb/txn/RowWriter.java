@@ -3,13 +3,17 @@ package org.tarndb.txn;
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -21,9 +25,9 @@ import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
@@ -44,6 +48,12 @@ import org.tarndb.txn.view.WriteSet;
  * QUERY_CANCELED, DEPENDENCY_ROLLED_BACK, SCHEMA_CHANGED, OUT_OF_MEMORY or a constraint violation.
  */
 public final class RowWriter {
+    /**
+     * The version of a row that a lock protects.
+     *
+     * @param row null if the row was skipped, has been deleted, or has been modified by this statement
+     */
+    public record LockedRow(byte[] key, byte @Nullable [] row) {}
 
     private static final int BATCHES_PER_SPILL = 8;
 
@@ -60,6 +70,9 @@ public final class RowWriter {
 
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private @Nullable SpillQueue<TableDef> movedRows;
+
+    /** The new keys of those rows, for concurrent statements that have read them. */
+    private @Nullable Map<LockKey, byte[]> newKeys;
 
     /** The rows of a bulk insert that are not in the write set yet. */
     private WriteSet.@Nullable Editor bulk;
@@ -123,7 +136,8 @@ public final class RowWriter {
     }
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        LockKey lock = LockKey.row(table.id(), key);
+        statement.lockToInsert(table, lock, () -> requireAbsent(table, key));
         byte[] own = bulk != null
                 ? bulk.get(key)
                 : transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -131,8 +145,20 @@ public final class RowWriter {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
+        } else {
+            recordMove(table, lock, KeyMoves.REPLACED);
         }
         put(table, key, null, row);
+    }
+
+    /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
+    private void recordMove(TableDef table, LockKey row, byte[] newKey) {
+        if (!statement.isOnlyWriter(table)) {
+            if (newKeys == null) {
+                newKeys = new HashMap<>();
+            }
+            newKeys.putIfAbsent(row, newKey);
+        }
     }
 
     /** Checks that a primary key is unused. If a prepared row has it, waits for that commit's outcome. */
@@ -177,21 +203,54 @@ public final class RowWriter {
     }
 
     /**
-     * Replaces a row, possibly changing its primary key.
+     * Locks and replaces a row, possibly changing its primary key. Restarts a READ COMMITTED statement if the row has
+     * changed; callers that can recheck the row use {@link #lockRow} and {@link #updateLocked} instead.
      *
      * @param oldRow the row that the statement's read view returned
      * @return false, without any effect, if this statement has already modified the row
      */
     public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        TableDef current = lockTable(table);
-        if (!lockUnchanged(current, key, oldRow)) {
-            return false;
+        boolean locked = lockUnchanged(table, key, oldRow, modeToUpdate(table, oldRow, newRow));
+        if (locked) {
+            updateLocked(table, key, oldRow, newRow);
         }
-        updateLocked(current, key, oldRow, newRow);
-        return true;
+        return locked;
     }
 
-    void updateLocked(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    /** Returns the row lock mode that an update requires. */
+    public LockMode modeToUpdate(TableDef table, byte[] oldRow, byte[] newRow) {
+        return changesKeys(lockTable(table), oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
+    }
+
+    /** Returns whether two versions of a row differ in a key that a foreign key could reference. */
+    private static boolean changesKeys(TableDef table, byte[] oldRow, byte[] newRow) {
+        if (table.hasPrimaryKey()
+                && !Arrays.equals(
+                        table.keyCodec().keyOf(table.layout(), oldRow),
+                        table.keyCodec().keyOf(table.layout(), newRow))) {
+            return true;
+        }
+        for (IndexEntries index : table.entries()) {
+            if (index.index().unique()
+                    && !index.isComputed()
+                    && !Arrays.equals(index.keyIfComputable(oldRow), index.keyIfComputable(newRow))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Replaces a locked row, first strengthening the lock if a key changes. */
+    void upgradeAndUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        if (changesKeys(statement.currentTable(table), oldRow, newRow)) {
+            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
+        }
+        updateLocked(table, key, oldRow, newRow);
+    }
+
+    /** Replaces the newest version of a row that is locked in the mode that {@link #modeToUpdate} returns. */
+    public void updateLocked(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
+        TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
@@ -206,22 +265,22 @@ public final class RowWriter {
                 movedRows = statement.newQueue();
             }
             movedRows.add(table, newKey, newRow, originalKey);
+            recordMove(table, LockKey.row(table.id(), key), newKey);
         }
     }
 
     /**
-     * Deletes a row.
+     * Locks and deletes a row. Handles a changed row as {@link #update} does.
      *
      * @param oldRow the row that the statement's read view returned
      * @return false, without any effect, if this statement has already modified the row
      */
     public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
-        TableDef current = lockTable(table);
-        if (!lockUnchanged(current, key, oldRow)) {
-            return false;
+        boolean locked = lockUnchanged(table, key, oldRow, LockMode.KEY_WRITE);
+        if (locked) {
+            deleteLocked(table, key, oldRow);
         }
-        deleteLocked(current, key, oldRow);
-        return true;
+        return locked;
     }
 
     /** Returns whether this statement has already written the row with a key. */
@@ -231,7 +290,9 @@ public final class RowWriter {
                 view.writeSet().changesOf(table.id()).get(key));
     }
 
-    private void deleteLocked(TableDef table, byte[] key, byte[] oldRow) {
+    /** Deletes the newest version of a row that is locked in the mode {@link LockMode#KEY_WRITE}. */
+    public void deleteLocked(TableDef planned, byte[] key, byte[] oldRow) {
+        TableDef table = statement.currentTable(planned);
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow);
         }
@@ -239,52 +300,78 @@ public final class RowWriter {
     }
 
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
-    private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
-        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        if (isModified(table, key)) {
-            return false;
-        }
-        byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
-        byte[] current = now != null ? now : statement.rowIn(statement.tip(), table, key);
-        if (sameVersion(current, oldRow)) {
-            return true;
-        }
-        if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+    private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow, LockMode mode) {
+        LockedRow locked = lockRow(table, key, oldRow, mode, LockWait.DEFAULT);
+        if (locked.row != oldRow && !isModified(table, locked.key)) {
             throw StatementRestart.INSTANCE;
         }
-        throw concurrentUpdate(table, key);
+        return locked.row == oldRow;
     }
 
     /**
-     * Locks a row until the transaction ends. If the row has changed since it was read, the statement restarts at READ
-     * COMMITTED and fails with SERIALIZATION_FAILURE at higher levels.
+     * Locks a row until the transaction ends. If another transaction has changed the row since it was read, READ COMMITTED
+     * locks its newest version, even under a new primary key, and the caller must recheck that version (rule S6).
      *
      * @param row the row that the statement's read view returned
-     * @param mode SHARED or EXCLUSIVE
-     * @return false if the row was skipped because of SKIP LOCKED
-     * @throws TarnException LOCK_NOT_AVAILABLE if NOWAIT was requested and the row is locked
+     * @return a result that holds the same array {@code row} unless the row has changed
+     * @throws TarnException SERIALIZATION_FAILURE for a changed row at a higher level, or LOCK_NOT_AVAILABLE
      */
-    public boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait) {
-        TableDef current = lockTable(table);
-        if (transaction.changes().writeSet().changesOf(table.id()).get(key) != null) {
-            return true; // Already locked by this transaction's write.
-        }
-        LockOwner owner = transaction.owner();
-        int before = owner.heldCount();
+    public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
+        TableDef table = lockTable(planned);
+        int lockCount = transaction.owner().heldCount();
         if (!statement.lockKey(table, LockKey.row(table.id(), key), mode, wait)) {
-            return false;
+            return new LockedRow(key, null);
         }
-        if (sameVersion(statement.rowIn(statement.tip(), current, key), row)) {
-            return true;
+        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
+        if (sameVersion(current, row)) {
+            return new LockedRow(key, row);
         }
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
-            throw concurrentUpdate(current, key);
+        if (mode == LockMode.FOR_KEY_SHARE && own == null && current != null && !changesKeys(table, row, current)) {
+            return new LockedRow(key, row);
         }
-        if (wait.rule() == LockWait.Rule.SKIP_LOCKED) {
-            // The restarted statement may not select this row, and other SKIP LOCKED readers should not miss it.
-            transaction.context().locks.releaseAfter(owner, before);
+        if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            if (table != planned && !enumsOf(table).equals(enumsOf(planned))) {
+                throw StatementRestart.INSTANCE; // The newest version may have a label that the plan does not know.
+            }
+            return lockNewestVersion(table, key, mode, wait, lockCount);
         }
-        throw StatementRestart.INSTANCE;
+        if (own == null) {
+            throw concurrentUpdate(table, key);
+        }
+        return new LockedRow(key, null);
+    }
+
+    private static List<TypeDef> enumsOf(TableDef table) {
+        return TypeDef.usedBy(table.columns().stream().map(ColumnDef::type).toList());
+    }
+
+    /** Follows a locked row to its current key, and releases the locks on the keys that it has left. */
+    private LockedRow lockNewestVersion(TableDef table, byte[] oldKey, LockMode mode, LockWait wait, int lockCount) {
+        byte[] key = oldKey;
+        if (view.writeSet().changesOf(table.id()).get(key) != null) {
+            return new LockedRow(key, null); // No other transaction can have changed it.
+        }
+        KeyMoves.Chain moves = statement.keyMoves();
+        while (true) {
+            DatabaseVersion tip = statement.tip();
+            byte[] newKey = moves.follow(LockKey.row(table.id(), key));
+            if (newKey == null && isModified(table, key)) {
+                return new LockedRow(key, null);
+            }
+            transaction.advanceReadVersion(tip);
+            byte[] row = newKey == null ? statement.rowIn(tip, table, key) : null;
+            if (row != null) {
+                return new LockedRow(key, row);
+            }
+            transaction.releaseLocksAfter(lockCount);
+            if (newKey == null
+                    || newKey == KeyMoves.REPLACED
+                    || !statement.lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
+                return new LockedRow(key, null);
+            }
+            key = newKey;
+        }
     }
 
     static TarnException concurrentUpdate(TableDef table, byte[] key) {
@@ -381,11 +468,11 @@ public final class RowWriter {
     }
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
-    public TableDef lockTable(TableDef table) {
-        statement.lockForWriting(table.id());
+    private TableDef lockTable(TableDef table) {
+        TableDef current = statement.lockForWriting(table);
         statement.awaitUniqueIndexes(table.id());
         transaction.beforeRowChange();
-        return statement.tableForRowsOf(table);
+        return current;
     }
 
     private boolean hasForeignKeys(TableDef table) {
@@ -418,6 +505,10 @@ public final class RowWriter {
     void reinsertMovedRows() {
         if (movedRows != null) {
             movedRows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
+        }
+        if (newKeys != null) {
+            transaction.addKeyMoves(newKeys);
+            newKeys = null;
         }
     }
 
@@ -454,8 +545,8 @@ public final class RowWriter {
     /** Applies the row changes of referential actions. */
     private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
         @Override
-        public byte @Nullable [] lockLatest(TableDef table, byte[] key) {
-            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        public byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode) {
+            statement.lockKey(table, LockKey.row(table.id(), key), mode);
             byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
             if (own != null) {
                 return own == WriteSet.DELETED ? null : own;
@@ -474,12 +565,12 @@ public final class RowWriter {
 
         @Override
         public void delete(TableDef table, byte[] key, byte[] row) {
-            deleteLocked(statement.currentTable(table), key, row);
+            deleteLocked(table, key, row);
         }
 
         @Override
         public void update(TableDef table, byte[] key, byte[] row, byte[] newRow) {
-            updateLocked(statement.currentTable(table), key, row, newRow);
+            upgradeAndUpdate(table, key, row, newRow);
         }
     }
 }

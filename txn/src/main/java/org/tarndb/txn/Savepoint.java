@@ -1,37 +1,30 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.TransactionState;
 
 /** An opaque point in a transaction that {@link Transaction#rollbackTo} can restore. */
 public final class Savepoint {
     private final Transaction transaction;
-    private final Changes changes;
+    private final TransactionState.Mark mark;
     private final int lockCount;
-    private final ConstraintModes constraintModes;
 
-    Savepoint(Transaction transaction, Changes changes, ConstraintModes constraintModes, int lockCount) {
-        this.lockCount = lockCount;
-        this.constraintModes = constraintModes;
+    Savepoint(Transaction transaction, TransactionState.Mark mark, int lockCount) {
         this.transaction = transaction;
-        this.changes = changes;
+        this.mark = mark;
+        this.lockCount = lockCount;
     }
 
     /** Estimates the heap size of the changes that this savepoint retains, but a later one has overwritten or spilled. */
     public long bytesNotIn(Savepoint later) {
-        return changes.writeSet().bytesNotIn(later.changes.writeSet());
+        return mark.changes().writeSet().bytesNotIn(later.mark.changes().writeSet());
     }
 
     Transaction transaction() {
         return transaction;
     }
 
-    ConstraintModes constraintModes() {
-        return constraintModes;
-    }
-
-    Changes changes() {
-        return changes;
+    TransactionState.Mark mark() {
+        return mark;
     }
 
     int lockCount() {

@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -15,10 +17,10 @@ import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.TransactionContext;
 
 /**
- * The locks that a session requests explicitly: advisory locks and LOCK TABLE. They never conflict with the locks of
+ * The locks that a query can acquire: advisory locks, LOCK TABLE, and the locks on the sequences that it uses. They never conflict with the locks of
  * the session's own transactions, and take part in deadlock detection together with them. Not thread-safe.
  *
- * <p>A transaction releases its row locks when it prepares. Explicit locks are kept until the commit is confirmed, so
+ * <p>A transaction releases its row locks when it prepares. These locks are kept until the commit is confirmed, so
  * that the next holder's queries see its changes.
  */
 public final class SessionLocks {
@@ -38,8 +40,8 @@ public final class SessionLocks {
     private static final class Holder extends LockOwner {
         private long count;
 
-        Holder(long sessionId) {
-            super(sessionId);
+        Holder(long sessionId, long startNanos) {
+            super(sessionId, startNanos);
         }
 
         @Override
@@ -61,7 +63,7 @@ public final class SessionLocks {
 
     SessionLocks(TransactionContext context, long sessionId) {
         this.context = context;
-        this.leader = new Holder(sessionId);
+        this.leader = new Holder(sessionId, 0);
     }
 
     /** Declares that a new transaction belongs to this session. */
@@ -77,11 +79,17 @@ public final class SessionLocks {
     public boolean lock(Scope scope, LockKey key, LockMode mode, LockWait wait, Cancellation cancellation) {
         Map<Request, Holder> held = scope == Scope.SESSION ? sessionLocks : transactionLocks;
         Request request = new Request(key, mode);
-        if (held.size() == MAX_LOCKS_PER_SCOPE && !held.containsKey(request)) {
+        Holder existing = held.get(request);
+        if (existing != null) {
+            existing.count++;
+            return true;
+        }
+        if (held.size() == MAX_LOCKS_PER_SCOPE) {
             throw new TarnException(ErrorCode.OUT_OF_MEMORY, "too many advisory and table locks")
                     .withDetail("The limit is " + MAX_LOCKS_PER_SCOPE + ".");
         }
-        Holder holder = held.computeIfAbsent(request, absent -> newHolder());
+        Holder holder = newHolder();
+        held.put(request, holder);
         try {
             boolean granted = context.locks.acquire(holder, key, mode, wait, context.lockTimeoutNanos, cancellation);
             holder.count += granted ? 1 : 0;
@@ -94,9 +102,18 @@ public final class SessionLocks {
     }
 
     private Holder newHolder() {
-        Holder holder = new Holder(leader.id());
+        Holder holder = new Holder(leader.id(), context.env.clock().nanoTime());
         holder.join(leader);
         return holder;
+    }
+
+    /** Waits like {@link #awaitPreparedCommits} if one of them has changed an object. */
+    public void awaitPreparedDdl(long objectId, LockWait wait, Cancellation cancellation) {
+        Catalog prepared = context.pipeline.tip().catalog();
+        Catalog confirmed = context.pipeline.confirmed().catalog();
+        if (prepared != confirmed && !Objects.equals(prepared.object(objectId), confirmed.object(objectId))) {
+            awaitPreparedCommits(wait, cancellation);
+        }
     }
 
     /** Waits for the outcome of all prepared commits, which no longer hold their locks but are not visible yet. */
@@ -146,11 +163,15 @@ public final class SessionLocks {
         if (held.size() <= count) {
             return;
         }
-        Iterator<Holder> holders = held.values().iterator();
+        Iterator<Map.Entry<Request, Holder>> holders = held.entrySet().iterator();
         for (int i = 0; holders.hasNext(); i++) {
-            Holder holder = holders.next();
+            Map.Entry<Request, Holder> lock = holders.next();
             if (i >= count) {
-                context.locks.releaseAll(holder);
+                if (lock.getKey().key.kind() == LockKey.Kind.TABLE
+                        && lock.getKey().mode.excludesWriters()) {
+                    context.exclusiveCommits.addConfirmed();
+                }
+                context.locks.releaseAll(lock.getValue());
                 holders.remove();
             }
         }

@@ -1,5 +1,10 @@
 package org.tarndb.txn;
 
+import java.util.Optional;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -16,7 +21,7 @@ public final class StatementScope {
 
     StatementScope(TransactionState transaction, DatabaseVersion version, Cancellation cancellation) {
         this.statement = new RunningStatement(transaction, version, cancellation);
-        this.view = transaction.viewOf(version);
+        this.view = transaction.viewForWriting(version);
         this.rows = new RowWriter(statement, view);
     }
 
@@ -35,6 +40,29 @@ public final class StatementScope {
         statement.transaction().advanceReadVersion(view.version());
         DatabaseVersion prepared = statement.transaction().minimumVersion();
         statement.awaitConfirmed(prepared == null ? view.version() : prepared);
+    }
+
+    /**
+     * Locks a table that the statement will write or lock rows in. A statement must do so before it reads or has any
+     * side effect, because it may restart.
+     *
+     * @param table the definition in {@link #view}
+     * @param path the search path, in which a new table must not have hidden this one
+     */
+    public void lockTarget(TableDef table, SearchPath path) {
+        statement.lockForWriting(table);
+        Catalog newer = statement.concurrentCatalog();
+        if (newer != null && isFoundIn(view.catalog(), table, path) && !isFoundIn(newer, table, path)) {
+            throw statement.concurrentAlteration(table);
+        }
+    }
+
+    private static boolean isFoundIn(Catalog catalog, TableDef table, SearchPath path) {
+        return path.lookupOrder(catalog).stream()
+                .map(schema -> new TableName(schema, table.name().name()))
+                .filter(name -> catalog.object(name) != null)
+                .findFirst()
+                .equals(Optional.of(table.name()));
     }
 
     /** Returns the DDL operations. */

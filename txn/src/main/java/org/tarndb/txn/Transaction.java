@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
@@ -15,7 +16,6 @@ import org.tarndb.txn.commit.LateForeignKeys;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
@@ -29,9 +29,6 @@ import org.tarndb.txn.view.ReadView;
  * that statement. Not thread-safe.
  */
 public final class Transaction {
-    /** The number of times a READ COMMITTED statement restarts on concurrent changes before it fails. */
-    private static final int MAX_RESTARTS = 100;
-
     private final TransactionContext context;
     private final TransactionState state;
     private final Pin pin;
@@ -155,8 +152,8 @@ public final class Transaction {
     }
 
     /**
-     * Executes a writing statement atomically. At READ COMMITTED the body is restarted on a newer version if it finds a
-     * concurrently changed row.
+     * Executes a writing statement atomically. The body is restarted on a newer version if the version that it reads
+     * predates a change that it waited for, such as DDL on its target table.
      *
      * @param description the SQL text, shown in lock errors and monitoring views
      * @param cancellation ends waits; the body should also check it in long loops
@@ -165,8 +162,7 @@ public final class Transaction {
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
         state.beginStatement(description, cancellation);
-        Changes before = state.changes();
-        ConstraintModes modesBefore = state.constraintModes();
+        TransactionState.Mark before = state.mark();
 
         boolean done = false;
         try {
@@ -177,8 +173,7 @@ public final class Transaction {
             throw rollBackIfFatal(e);
         } finally {
             if (!done && active) {
-                state.restoreChanges(before);
-                state.setConstraintModes(modesBefore);
+                state.restore(before);
             }
             state.endStatement();
         }
@@ -192,9 +187,32 @@ public final class Transaction {
         return error;
     }
 
-    private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, Changes before) {
-        DatabaseVersion version = state.versionToRead();
-        for (int restarts = 0; restarts <= MAX_RESTARTS; restarts++) {
+    /**
+     * Continues a locking query whose {@link #execute} has returned, and waits until the rows that it has read are
+     * confirmed. The action may lock rows in the query's scope, but must not write.
+     */
+    public <R> R resume(String description, StatementScope scope, Supplier<R> action) {
+        requireActive();
+        state.owner().setStatement(description);
+        try {
+            R result = action.get();
+            scope.awaitReadsConfirmed();
+            return result;
+        } catch (StatementRestart e) {
+            throw rollBackIfFatal(new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                    .withDetail("The cursor cannot continue on the changed table.")
+                    .withHint("Retry the transaction."));
+        } catch (TarnException e) {
+            throw rollBackIfFatal(e);
+        }
+    }
+
+    /** Needs no limit, because each restart keeps the lock that prevents a repetition of its cause. */
+    private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, TransactionState.Mark before) {
+        int lockCount = state.owner().heldCount();
+        DatabaseVersion version = state.versionForAttempt(false);
+        while (true) {
             state.abortSignal().throwIfCancelled();
             cancellation.throwIfCancelled();
             StatementScope scope = new StatementScope(state, version, cancellation);
@@ -203,21 +221,32 @@ public final class Transaction {
                 scope.rows().finish();
                 state.advanceReadVersion(version);
                 return result;
+            } catch (TarnException e) {
+                // An error that only a prepared commit explains would be untrue if that commit rolled back.
+                // Uniqueness checks have already waited for the commits that matter.
+                if (e.code() != ErrorCode.UNIQUE_VIOLATION
+                        && e.code().sqlState().matches("(22|23|42)...")) {
+                    scope.awaitReadsConfirmed();
+                }
+                throw e;
             } catch (StatementRestart e) {
-                state.restoreChanges(before);
-                version = context.pipeline.tipFor(state);
+                state.restore(before);
+                if (e == StatementRestart.WRONG_OBJECT) {
+                    state.releaseLocksAfter(lockCount);
+                }
+                DatabaseVersion failed = version;
+                version = state.versionForAttempt(true);
+                if (version == failed) {
+                    state.abortSignal().throwIfCancelled();
+                    throw TarnException.internal("statement restarts without a concurrent change");
+                }
             }
         }
-        throw new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                .withDetail(
-                        "The statement found concurrently changed rows in each of " + (MAX_RESTARTS + 1) + " attempts.")
-                .withHint("Retry the transaction.");
     }
 
     public Savepoint savepoint() {
         requireActive();
-        return new Savepoint(
-                this, state.changes(), state.constraintModes(), state.owner().heldCount());
+        return new Savepoint(this, state.mark(), state.owner().heldCount());
     }
 
     /** Undoes the changes and releases the locks since the savepoint. Later savepoints must not be used again. */
@@ -226,8 +255,7 @@ public final class Transaction {
         if (savepoint.transaction() != this) {
             throw new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction");
         }
-        state.restoreChanges(savepoint.changes());
-        state.setConstraintModes(savepoint.constraintModes());
+        state.restore(savepoint.mark());
         state.releaseLocksAfter(savepoint.lockCount());
         state.trimMemory();
     }
@@ -295,7 +323,9 @@ public final class Transaction {
         try {
             checkDeferredConstraints();
             if (hasChanges()) {
-                return prepareChanges();
+                PendingCommit commit = prepareChanges();
+                state.afterPrepare(commit);
+                return commit;
             }
             return journalsOutcome
                     ? context.pipeline.prepare(state.changes(), durability, state, null, catalog())

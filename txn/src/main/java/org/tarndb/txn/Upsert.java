@@ -37,7 +37,11 @@ public final class Upsert {
     public record Conflict(byte[] key, byte[] row) {}
 
     /** A key value of the proposed row. The index is null for the primary key. */
-    private record Key(@Nullable IndexEntries index, LockKey lock) {}
+    private record Key(@Nullable IndexEntries index, LockKey lock) {
+        LockMode modeToInsert() {
+            return index == null ? LockMode.WRITE : LockMode.EXCLUSIVE;
+        }
+    }
 
     private final RowWriter writer;
     private final RunningStatement statement;
@@ -59,7 +63,11 @@ public final class Upsert {
         this.snapshot = snapshot;
         this.arbiters = arbiters;
         this.forUpdate = forUpdate;
-        this.table = statement.requireUnaltered(snapshot.table());
+        this.table = statement.currentTable(snapshot.table());
+        requireActiveArbiter();
+    }
+
+    private void requireActiveArbiter() {
         if (!hasActiveArbiter(table)) {
             throw hasActiveArbiter(snapshot.table())
                     ? statement.concurrentAlteration(table)
@@ -93,8 +101,12 @@ public final class Upsert {
         List<Key> locked = List.of();
         while (true) {
             statement.throwIfCancelled();
-            // An online build can register another unique index during any wait.
-            table = statement.currentTable(table);
+            // An online build can register another unique index during any wait, and DROP INDEX can remove one.
+            TableDef current = statement.currentTable(table);
+            if (current != table) {
+                table = current;
+                requireActiveArbiter();
+            }
             List<Key> keys = keysOf(row);
             Conflict conflict = findConflict(keys, lockCount);
             if (conflict != null) {
@@ -105,14 +117,14 @@ public final class Upsert {
                 writer.insert(table, row);
                 return null;
             }
-            keys.forEach(key -> statement.lockKey(table, key.lock, LockMode.EXCLUSIVE));
+            keys.forEach(key -> statement.lockKey(table, key.lock, key.modeToInsert()));
             locked = keys;
         }
     }
 
     /** Replaces a row that {@link #insert} has locked for update. */
     public void update(Conflict conflict, byte[] newRow) {
-        writer.updateLocked(table, conflict.key, conflict.row, newRow);
+        writer.upgradeAndUpdate(table, conflict.key, conflict.row, newRow);
         writer.reinsertMovedRows(); // The next proposed row may conflict with the new primary key.
     }
 
@@ -136,7 +148,7 @@ public final class Upsert {
     }
 
     private boolean holdsAll(List<Key> keys) {
-        return keys.stream().allMatch(key -> statement.holdsKey(table, key.lock, LockMode.EXCLUSIVE));
+        return keys.stream().allMatch(key -> statement.holdsKey(table, key.lock, key.modeToInsert()));
     }
 
     private @Nullable Conflict findConflict(List<Key> keys, int lockCount) {
@@ -149,7 +161,7 @@ public final class Upsert {
             statement.lockKey(
                     table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
-                    forUpdate ? LockMode.EXCLUSIVE : LockMode.SHARED);
+                    forUpdate ? LockMode.WRITE : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
             byte[] row = newest(holder);
             if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
                 if (!forUpdate) {
@@ -163,7 +175,7 @@ public final class Upsert {
     }
 
     private void releaseAfter(int lockCount) {
-        transaction.context().locks.releaseAfter(transaction.owner(), lockCount);
+        transaction.releaseLocksAfter(lockCount);
     }
 
     private byte @Nullable [] findHolder(Key key) {

@@ -111,29 +111,20 @@ class AlterTableTest {
         assertEquals(code, call.failure(TarnException.class).code());
     }
 
-    @Test
-    void addColumnDoesNotBlockWriters() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void alterationWaitsForOpenWriter(boolean add) {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction writer = db.begin();
         insert(writer, before, 2L, 20L);
-        commitAlteration(ADD_C);
-        insert(writer, before, 3L, 30L);
-        insert(writer, db.table(), 4L, 40L, 4L);
-        commit(writer);
-        assertEquals("[[1, 10, 7], [2, 20, 7], [3, 30, 7], [4, 40, 4]]", rows());
-    }
-
-    @Test
-    void dropColumnDoesNotBlockWriters() {
-        db.load(1, 10);
-        TableDef before = db.table();
-        Transaction writer = db.begin();
-        insert(writer, before, 2L, 20L);
-        commitAlteration(DROP_B);
+        Call<?> alter = db.scheduler.actor("alter").call(() -> alterAndCommit(add ? ADD_C : DROP_B));
+        assertTrue(alter.isBlocked());
         insert(writer, before, 3L, 30L);
         commit(writer);
-        assertEquals("[[1], [2], [3]]", rows());
+        finish();
+        alter.result();
+        assertEquals(add ? "[[1, 10, 7], [2, 20, 7], [3, 30, 7]]" : "[[1], [2], [3]]", rows());
     }
 
     @Test
@@ -146,9 +137,8 @@ class AlterTableTest {
         commitAlteration(ADD_C);
         assertEquals(2, columnsIn(reader));
         assertEquals(10, before.layout().getLong(row(reader, before), 1));
-        insert(reader, before, 2L, 20L);
-        commit(reader);
-        assertEquals("[[1, 7], [2, 7]]", rows());
+        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("insert").call(() -> insert(reader, before, 2L, 20L)));
+        assertEquals("[[1, 7]]", rows());
     }
 
     private static int columnsIn(Transaction transaction) {
@@ -176,9 +166,6 @@ class AlterTableTest {
         insert(writer, before, 2L, 20L);
         Call<?> alter = db.scheduler.actor("alter").call(() -> alterAndCommit(B_NOT_NULL));
         assertTrue(alter.isBlocked());
-        commit(writer);
-        finish();
-        alter.result();
         int[] runs = new int[1];
         Call<?> late = db.scheduler
                 .actor("late")
@@ -186,13 +173,14 @@ class AlterTableTest {
                     runs[0]++;
                     TableDef seen = statement.view().catalog().table(TestDatabase.T);
                     assertNotNull(seen);
-                    if (runs[0] == 1) {
-                        seen = before;
-                    }
                     boolean mayBeNull = seen.columns().get(1).nullable();
                     statement.rows().insert(seen, seen.layout().encode(new Object[] {3L, mayBeNull ? null : 30L}));
                     return 0;
                 }));
+        assertTrue(late.isBlocked());
+        commit(writer);
+        finish();
+        alter.result();
         if (readCommitted) {
             late.result();
             assertEquals(2, runs[0]);
@@ -275,15 +263,13 @@ class AlterTableTest {
     void buildSurvivesAddedAndDroppedColumns(int stepsBefore) {
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
-        TableDef old = db.table();
         IndexBuild build = db.startBuild("I", true);
         ManualBuild steps = new ManualBuild(db, new TableName("public", "I"), BuildOptions.DEFAULT.withStepRows(2));
         for (int i = 0; i < stepsBefore; i++) {
             steps.step();
             db.scheduler.runUntilIdle();
         }
-        Transaction writer = db.begin();
-        insert(writer, old, 7L, 70L);
+        db.load(7, 70);
         boolean[] done = new boolean[1];
         steps.step(() -> {
             if (!done[0]) {
@@ -297,7 +283,6 @@ class AlterTableTest {
         if (!done[0]) {
             commitAlteration(ADD_C);
         }
-        commit(writer);
         for (int i = 0; i < 20 && steps.step() != ManualBuild.Outcome.COMPLETE; i++) {
             db.scheduler.runUntilIdle();
             db.checkInvariants();
@@ -332,10 +317,9 @@ class AlterTableTest {
         for (long a = 100; a < 300; a++) {
             insert(large, table, a, a, a);
         }
-        db.load(2, 20);
         commit(large);
         assertEquals(3, db.table().columns().size());
-        assertEquals(202, db.database.confirmed().table(db.table()).count());
+        assertEquals(201, db.database.confirmed().table(db.table()).count());
     }
 
     @Test

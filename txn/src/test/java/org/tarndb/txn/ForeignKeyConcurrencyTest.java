@@ -201,7 +201,7 @@ class ForeignKeyConcurrencyTest {
 
     @ParameterizedTest
     @EnumSource(IsolationLevel.class)
-    void childInsertWaitsForParentInsert(IsolationLevel isolation) {
+    void childInsertSeesOnlyPreparedParentInsert(IsolationLevel isolation) {
         for (boolean toUnique : new boolean[] {false, true}) {
             for (Outcome outcome : Outcome.values()) {
                 try (ForeignKeyFixture tables =
@@ -209,15 +209,14 @@ class ForeignKeyConcurrencyTest {
                     ForeignKeyFixture.Writer first = tables.writer(isolation);
                     ForeignKeyFixture.Writer second = tables.writer(isolation);
                     first.execute(() -> tables.insertParent(first.transaction, 1));
-                    Call<?> childInsert = second.submit(() -> tables.insertChild(second.transaction, 10, 1L));
-                    assertTrue(childInsert.isBlocked());
+                    assertFailed(
+                            ErrorCode.FOREIGN_KEY_VIOLATION,
+                            second.submit(() -> tables.insertChild(second.transaction, 10, 1L)));
                     if (outcome == Outcome.ROLLED_BACK) {
-                        first.rollback();
-                        assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
                         continue;
                     }
                     first.prepare();
-                    childInsert.result();
+                    second.execute(() -> tables.insertChild(second.transaction, 10, 1L));
                     Call<?> commit = second.submit(second.transaction::commit);
                     if (outcome == Outcome.CONFIRMED) {
                         first.confirm();

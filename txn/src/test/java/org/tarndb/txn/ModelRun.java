@@ -235,7 +235,7 @@ final class ModelRun {
                     }
                 });
             case 11 -> {
-                LockMode mode = random.nextBoolean() ? LockMode.SHARED : LockMode.EXCLUSIVE;
+                LockMode mode = random.nextBoolean() ? LockMode.FOR_SHARE : LockMode.FOR_UPDATE;
                 yield run(transaction, "lock " + a + " " + mode, recorder -> recorder.lock(a, mode));
             }
             default ->

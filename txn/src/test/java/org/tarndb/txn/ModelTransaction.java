@@ -23,6 +23,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -241,7 +242,12 @@ final class ModelTransaction {
             byte[] row = get(a);
             if (row != null) {
                 list.add(new Write(a, value(row), value(row), true));
-                scope.rows().lockRow(table, db.key(a), row, mode, LockWait.DEFAULT);
+                if (scope.rows()
+                                .lockRow(table, db.key(a), row, mode, LockWait.DEFAULT)
+                                .row()
+                        != row) {
+                    throw StatementRestart.INSTANCE; // The model has no condition to recheck.
+                }
             }
         }
 

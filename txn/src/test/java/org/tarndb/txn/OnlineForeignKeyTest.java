@@ -229,7 +229,7 @@ class OnlineForeignKeyTest {
         }
     }
 
-    /** Neither transaction locked the parent key when it wrote, so both must lock it at commit. */
+    /** Neither transaction checked the key when it wrote, so both must check it at commit. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void writesFromBeforeEnforcementConflictAtCommit(boolean childFirst) {
@@ -242,12 +242,11 @@ class OnlineForeignKeyTest {
                 parent.execute(() -> fixture.tables.deleteParent(parent.transaction, 1));
                 fixture.register();
                 fixture.enforce();
-                ForeignKeyFixture.Writer first = childFirst ? child : parent;
-                ForeignKeyFixture.Writer second = childFirst ? parent : child;
-                first.prepare();
-                Call<?> commit = second.submit(second.transaction::commit);
-                assertTrue(commit.isBlocked(), "must wait for the first commit's outcome");
-                decide(first, outcome);
+                Call<?> early = childFirst ? child.submit(child.transaction::commit) : null;
+                parent.prepare();
+                Call<?> commit = early != null ? early : child.submit(child.transaction::commit);
+                assertTrue(commit.isBlocked(), "must wait for the outcome of the deletion");
+                decide(parent, outcome);
                 fixture.confirmAll();
                 assertFailed(
                         outcome == Outcome.CONFIRMED
@@ -267,20 +266,20 @@ class OnlineForeignKeyTest {
             children.execute(() -> fixture.tables.insertChild(children.transaction, 11, 1L));
             children.execute(() -> fixture.tables.insertChild(children.transaction, 12, 2L));
             ForeignKeyFixture.Writer parent = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
-            parent.execute(() -> fixture.tables.deleteParent(parent.transaction, 1));
             fixture.register();
             fixture.enforce();
             ForeignKeyFixture.Writer other = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             other.execute(() -> fixture.tables.deleteParent(other.transaction, 2));
             Call<?> first = children.submit(children.transaction::commit);
             assertTrue(first.isBlocked(), "holds key 1 and waits for key 2");
-            Call<?> second = parent.submit(parent.transaction::commit);
+            Call<?> second = parent.submit(() -> fixture.tables.deleteParent(parent.transaction, 1));
             assertTrue(second.isBlocked(), "waits for key 1");
             other.rollback();
             fixture.confirmAll();
             first.result();
             fixture.confirmAll();
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, second);
+            parent.rollback();
             fixture.finish(BuildPhase.DONE);
             assertEquals(Map.of(11L, 1L, 12L, 2L), fixture.tables.children());
         }

@@ -57,7 +57,9 @@ class PublicationsTest {
 
     private static TableDef table(StatementScope scope, String name) {
         TableDef table = scope.view().catalog().table(name(name));
-        assertNotNull(table);
+        if (table == null) {
+            throw new TarnException(ErrorCode.UNDEFINED_TABLE, name);
+        }
         return table;
     }
 
@@ -171,7 +173,7 @@ class PublicationsTest {
         db.journal.acknowledgeAll();
         db.scheduler.runUntilIdle();
         drop.result();
-        assertEquals(ErrorCode.SCHEMA_CHANGED, code(create));
+        assertEquals(ErrorCode.UNDEFINED_TABLE, code(create));
         assertNull(publication("P"));
     }
 

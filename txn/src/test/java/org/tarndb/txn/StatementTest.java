@@ -323,7 +323,7 @@ class StatementTest {
         commit(writer);
         db.scheduler.runUntilIdle();
         drop.result();
-        Transaction late = db.begin();
+        Transaction late = db.database.begin(IsolationLevel.REPEATABLE_READ, false);
         Call<?> insert = db.scheduler
                 .actor("late")
                 .call(() -> run(late, statement -> {

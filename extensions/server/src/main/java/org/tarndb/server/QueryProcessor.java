@@ -208,7 +208,7 @@ final class QueryProcessor {
                     "there is no parameter $" + statement.parameterTypes().size());
         }
         Portal portal = remote.bind("", statement, new Parameters(0), ALL_TEXT);
-        start(portal, last);
+        start(portal, last, false);
         if (!statement.columns().isEmpty()) {
             describeRows(statement, ALL_TEXT);
         }
@@ -324,7 +324,7 @@ final class QueryProcessor {
         in.requireEnd();
         Portal portal = remote.portal(name);
         query = portal.statement().sql();
-        start(portal, in.isSyncNext());
+        start(portal, in.isSyncNext(), maxRows > 0);
         long limit = maxRows > 0 ? maxRows : Long.MAX_VALUE;
         long count = sendRows(portal, limit);
         if (count == limit) {
@@ -334,14 +334,14 @@ final class QueryProcessor {
         }
     }
 
-    private void start(Portal portal, boolean last) throws IOException {
+    private void start(Portal portal, boolean last, boolean partial) throws IOException {
         CopyFormat format = portal.statement().copyFormat();
         if (format == null) {
-            remote.execute(portal, last);
+            remote.execute(portal, last, partial);
             return;
         }
         // Defer the commit until CopyDone arrives, because the client can send CopyFail even after the last row.
-        new CopyTransfer(in, out, format).run(remote, () -> remote.execute(portal, false));
+        new CopyTransfer(in, out, format).run(remote, () -> remote.execute(portal, false, false));
     }
 
     private long sendRows(Portal portal, long limit) throws IOException {

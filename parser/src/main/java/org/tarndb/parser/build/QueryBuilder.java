@@ -239,11 +239,18 @@ final class QueryBuilder {
     private LockClause lock(LockClauseContext context) {
         LockWaitContext wait = context.lockWait();
         return new LockClause(
-                context.UPDATE() != null ? LockClause.Strength.UPDATE : LockClause.Strength.SHARE,
+                strength(context),
                 builders.names.qualified(context.qualifiedName()),
                 policy(wait),
                 wait == null ? null : builders.expressions.optional(wait.value()),
                 builders.source.position(context));
+    }
+
+    private static LockClause.Strength strength(LockClauseContext context) {
+        if (context.UPDATE() != null) {
+            return context.KEY() != null ? LockClause.Strength.NO_KEY_UPDATE : LockClause.Strength.UPDATE;
+        }
+        return context.KEY() != null ? LockClause.Strength.KEY_SHARE : LockClause.Strength.SHARE;
     }
 
     private static LockClause.WaitPolicy policy(@Nullable LockWaitContext context) {

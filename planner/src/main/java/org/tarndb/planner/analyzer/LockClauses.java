@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -19,7 +19,6 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.LockRows;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
@@ -28,7 +27,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockMode;
 
-/** The resolution of FOR UPDATE and FOR SHARE. Only base tables can be locked. */
+/** The resolution of the locking clauses, such as FOR UPDATE. Only base tables can be locked. */
 public final class LockClauses {
     /** The wait policies, strictest first. PostgreSQL also prefers NOWAIT to SKIP LOCKED. */
     private static final List<WaitPolicy> STRICTNESS =
@@ -37,12 +36,12 @@ public final class LockClauses {
     private LockClauses() {}
 
     /**
-     * Returns the tables to lock, in clause order and then in FROM order.
+     * Returns the tables to lock, in clause order and then in FROM order, or null if there are none.
      *
-     * @param input adds a column of {@code row} to the input of the locking node and returns its index there
+     * @param input the input of the locking node, to which this method adds columns of {@code row}
      */
-    public static List<LockRows.Target> resolve(
-            List<LockClause> clauses, RowScope row, BindContext context, ToIntFunction<Expr> input) {
+    public static LockRows.@Nullable Locks resolve(
+            List<LockClause> clauses, RowScope row, BindContext context, Projection input) {
         Map<Relation, List<LockClause>> byTable = new LinkedHashMap<>();
         for (LockClause clause : clauses) {
             context.recordLocking();
@@ -50,25 +49,30 @@ public final class LockClauses {
                 byTable.computeIfAbsent(relation, unused -> new ArrayList<>()).add(clause);
             }
         }
+        if (byTable.isEmpty()) {
+            return null;
+        }
         List<LockRows.Target> targets = new ArrayList<>();
         ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "WAIT");
         byTable.forEach((relation, locks) -> {
             LockClause strictest =
                     Collections.min(locks, Comparator.comparingInt(lock -> STRICTNESS.indexOf(lock.policy())));
-            boolean exclusive = locks.stream().anyMatch(lock -> lock.strength() == LockClause.Strength.UPDATE);
+            LockClause.Strength strength = Collections.max(locks, Comparator.comparing(LockClause::strength))
+                    .strength();
             Expression seconds = strictest.waitSeconds();
-            TableDef table = table(relation, strictest);
-            context.privileges().add(table, Privilege.UPDATE);
+            context.privileges().add(table(relation, strictest), Privilege.UPDATE);
             targets.add(new LockRows.Target(
                     Objects.requireNonNull(relation.name()),
-                    table,
-                    input.applyAsInt(relation.hidden().get(0)),
-                    input.applyAsInt(relation.hidden().get(1)),
-                    exclusive ? LockMode.EXCLUSIVE : LockMode.SHARED,
+                    switch (strength) {
+                        case KEY_SHARE -> LockMode.FOR_KEY_SHARE;
+                        case SHARE -> LockMode.FOR_SHARE;
+                        case NO_KEY_UPDATE -> LockMode.FOR_NO_KEY_UPDATE;
+                        case UPDATE -> LockMode.FOR_UPDATE;
+                    },
                     strictest.policy(),
                     seconds == null ? null : ExprCompiler.compile(binder.bind(seconds, SqlType.DOUBLE))));
         });
-        return targets;
+        return new LockRows.Locks(targets, row.recheck(List.copyOf(byTable.keySet()), input, true));
     }
 
     /** Throws FEATURE_NOT_SUPPORTED, naming a construct whose rows are not table rows, if there is a locking clause. */

@@ -6,6 +6,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -28,6 +29,9 @@ public interface QueryPlanner {
 
     /** Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller. */
     Plan planSource(Select select, SourceColumns columns);
+
+    /** Plans the subqueries of a recheck, without adding them to {@link #subPlans}. */
+    void planRecheck(Recheck recheck);
 
     /** Returns the plans of all subqueries that have been planned so far. */
     List<SubPlan> subPlans();

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -13,6 +14,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
@@ -61,6 +63,9 @@ public final class RowScope implements Scope {
     private final List<Relation> relations = new ArrayList<>();
     /** The columns that need no qualifier, in the order of {@code *}. */
     private final List<OutputColumn> visible = new ArrayList<>();
+
+    /** The join and WHERE conditions that the row satisfies, innermost first. */
+    private final List<Recheck.Condition> conditions = new ArrayList<>(1);
 
     private int width;
 
@@ -174,6 +179,16 @@ public final class RowScope implements Scope {
                             item.hidden.stream().map(shift).toList()),
                     true);
         }
+        for (Recheck.Condition condition : side.conditions) {
+            int range = condition.nullEnd() == 0 ? 0 : offset;
+            conditions.add(
+                    offset == 0 && !nullExtended
+                            ? condition
+                            : new Recheck.Condition(
+                                    shift.apply(condition.test()),
+                                    condition.nullStart() + range,
+                                    condition.nullEnd() + range));
+        }
         List<OutputColumn> columns = shiftAll.apply(side.visible);
         visible.addAll(columns);
         return columns;
@@ -201,6 +216,40 @@ public final class RowScope implements Scope {
         rest.relations.remove(relations.indexOf(item));
         rest.visible.removeAll(item.columns);
         return rest;
+    }
+
+    /** Records a join condition for {@link #recheck}. */
+    public void addCondition(Recheck.Condition condition) {
+        conditions.add(condition);
+    }
+
+    /** Records the condition of WHERE for {@link #recheck}, and returns it. */
+    public Expr where(Expr condition) {
+        conditions.add(Recheck.Condition.rejecting(condition));
+        return condition;
+    }
+
+    /**
+     * Creates the recheck of a projection of this row, adding the columns that it needs.
+     *
+     * @param locked the base tables whose rows are locked
+     * @param nullExtends whether an outer join keeps a row that no longer matches
+     */
+    public Recheck recheck(List<Relation> locked, Projection outputs, boolean nullExtends) {
+        List<Recheck.LockedTable> tables = new ArrayList<>();
+        for (Relation relation : locked) {
+            tables.add(new Recheck.LockedTable(
+                    Objects.requireNonNull(relation.table),
+                    ((ColumnRef) relation.hidden.get(0)).index() - relation.columns.size(),
+                    outputs.add(relation.hidden.get(0)),
+                    outputs.add(relation.hidden.get(1))));
+        }
+        List<Recheck.Condition> tests = nullExtends
+                ? conditions
+                : conditions.stream()
+                        .map(condition -> Recheck.Condition.rejecting(condition.test()))
+                        .toList();
+        return new Recheck(width, tables, tests, outputs.expressions(), outputs::add);
     }
 
     public int width() {

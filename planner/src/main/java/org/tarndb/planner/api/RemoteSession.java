@@ -68,8 +68,9 @@ public interface RemoteSession extends AutoCloseable {
      * Starts or resumes a portal, after which the caller reads its rows. Outside a transaction block, the statement joins the implicit transaction that {@link #sync} commits.
      *
      * @param last whether {@link #sync} follows immediately, so that a lone statement may commit at once
+     * @param partial whether the caller may stop before the last row, so that rows are locked as they are read
      */
-    void execute(Portal portal, boolean last);
+    void execute(Portal portal, boolean last, boolean partial);
 
     /** Commits the implicit transaction, if there is one. If that fails, the session is idle. */
     void sync();

@@ -64,6 +64,9 @@ public interface Session extends AutoCloseable {
     /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);
 
+    /** Declares that the caller reads at most this many rows of a result, or all for 0. Later rows are not locked. */
+    void setMaxRows(long maxRows);
+
     /** Sets the stream that COPY FROM STDIN reads, or removes it. The stream is never closed. */
     void setCopyInput(@Nullable Reader input);
 

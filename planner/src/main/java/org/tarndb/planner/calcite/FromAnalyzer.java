@@ -31,6 +31,7 @@ import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.calcite.schema.AsOfVersion;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.calcite.schema.VirtualTable;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -182,6 +183,13 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     ErrorCode.INVALID_COLUMN_REFERENCE,
                     "the join type must be INNER or LEFT for a LATERAL reference");
         }
+        int leftWidth = left.row().width();
+        row.addCondition(
+                switch (type) {
+                    case LEFT -> new Recheck.Condition(condition, leftWidth, row.width());
+                    case RIGHT -> new Recheck.Condition(condition, 0, leftWidth);
+                    default -> Recheck.Condition.rejecting(condition);
+                });
         return new FromItem(
                 join(left.rel(), right.rel(), leftRow, condition, type),
                 row,

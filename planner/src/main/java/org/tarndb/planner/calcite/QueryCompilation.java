@@ -37,6 +37,7 @@ import org.tarndb.planner.calcite.schema.TypeMapping;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.modify.ModifyScan;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.CteScan;
@@ -93,8 +94,16 @@ public final class QueryCompilation implements QueryPlanner {
         RelNode rows = select.where() == null
                 ? from.rel()
                 : subqueries.filter(
-                        from.rel(), environment.binder(from.row(), "WHERE").bindCondition(select.where()));
+                        from.rel(),
+                        from.row().where(environment.binder(from.row(), "WHERE").bindCondition(select.where())));
         return optimize(subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE"))));
+    }
+
+    @Override
+    public void planRecheck(Recheck recheck) {
+        Set<SubPlan> listed = Set.copyOf(subPlans);
+        recheck.expressions().forEach(subqueries::planAll);
+        subPlans.retainAll(listed);
     }
 
     @Override

@@ -42,14 +42,14 @@ final class SelectAnalyzer {
     }
 
     AnalyzedQuery analyze(QueryExpression clauses) {
-        pipeline.filter(condition(select.where(), calls.scope("WHERE")));
+        pipeline.filter(from.row().where(condition(select.where(), calls.scope("WHERE"))));
         Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
         Expr qualify = condition(
                 select.qualify(),
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
         calls.beginKeys();
-ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
+        ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = grouping();
         checkLocking(clauses.locks(), grouping != null);
 

@@ -93,7 +93,7 @@ final class Subqueries {
         rel.getInputs().forEach(this::planAll);
     }
 
-    private void planAll(Expr expr) {
+    void planAll(Expr expr) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Subquery subquery) {
                 Definition definition = definition(subquery);
@@ -301,8 +301,9 @@ final class Subqueries {
             definitions.put(
                     runner, new Definition(runner, rel, test, columns().stream().anyMatch(ResultColumn::nullable)));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
-            Volatility volatility =
-                    hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs()) ? Volatility.VOLATILE : Volatility.STABLE;
+            Volatility volatility = hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs())
+                    ? Volatility.VOLATILE
+                    : Volatility.STABLE;
             Expr subquery = new Subquery(runner, values, type, volatility);
             if (outer.scope().standalone()) {
                 planAll(subquery);

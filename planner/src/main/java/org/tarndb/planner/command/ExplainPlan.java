@@ -3,6 +3,7 @@ package org.tarndb.planner.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
@@ -21,9 +22,6 @@ import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.QueryMemory;
@@ -32,7 +30,7 @@ import org.tarndb.txn.memory.QueryMemory;
  * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
  * statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
  */
-public record ExplainPlan(Explain options, StatementPlan explained, Catalog catalog) implements CommandPlan {
+public record ExplainPlan(Explain options, StatementPlan explained) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
 
     @Override
@@ -74,10 +72,10 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         Profile profile = session.context().startProfile();
         LongSupplier clock = session.database().env().clock()::nanoTime;
         long start = clock.getAsLong();
-        runExplained(session);
+        StatementPlan executed = runExplained(session);
         long nanos = clock.getAsLong() - start;
         List<String> lines =
-                new ArrayList<>(explained.explain(new Explainer(options.costs(), options.timing(), profile)));
+                new ArrayList<>(executed.explain(new Explainer(options.costs(), options.timing(), profile)));
         QueryMemory memory = session.context().memory();
         if (memory.peakBytes() > 0 || memory.spilledBytes() > 0) {
             lines.add("Memory: peak=" + MemoryAccount.formatSize(memory.peakBytes()) + " spilled="
@@ -89,7 +87,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         return lines;
     }
 
-    private void runExplained(SessionControl session) {
+    /** Returns the plan that ran, which is a new one if the statement waited for DDL. */
+    private StatementPlan runExplained(SessionControl session) {
         StatementContext context = session.context();
         if (explained instanceof ExportPlan) {
             throw StatementErrors.unsupported("EXPLAIN ANALYZE of COPY TO", options);
@@ -98,19 +97,21 @@ public record ExplainPlan(Explain options, StatementPlan explained, Catalog cata
         } else if (explained instanceof QueryPlan query) {
             discard(query.open(session.view(), context));
         } else {
+            AtomicReference<StatementPlan> executed = new AtomicReference<>(explained);
             session.write(scope -> {
-                if (scope.view().catalog() != catalog) {
-                    throw new TarnException(
-                                    ErrorCode.SCHEMA_CHANGED, "the schema changed after the statement was planned")
-                            .withHint("Run the statement again.");
-                }
-                if (explained instanceof DmlPlan dml) {
+                StatementPlan plan = ((ExplainPlan) session.lockedPlan(scope)).explained;
+                executed.set(plan);
+                if (plan instanceof DmlPlan dml) {
                     dml.run(scope, context);
+                } else if (plan instanceof LockingPlan locking) {
+                    discard(locking.open(scope, context));
                 } else {
-                    discard(((LockingPlan) explained).open(scope, context));
+                    discard(((QueryPlan) plan).open(scope.view(), context));
                 }
             });
+            return executed.get();
         }
+        return explained;
     }
 
     private static void discard(@Nullable Rows rows) {

@@ -1,8 +1,6 @@
 package org.tarndb.planner.command;
 
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -21,11 +19,10 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.txn.ddl.CatalogLocks;
-import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.lock.LockMode;
 
-/** The plan for LOCK TABLE. It composes PostgreSQL's eight modes from the three modes of the lock table. */
+/** The plan for LOCK TABLE. */
 record LockTablesPlan(LockTables node) implements CommandPlan {
     @Override
     public String command() {
@@ -35,9 +32,11 @@ record LockTablesPlan(LockTables node) implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         for (QualifiedName name : node.tables()) {
-            // The name can refer to another object after a wait.
+            SessionLocks locks = session.context().session().services().locks();
+            int lockCount = locks.transactionLockCount();
             SchemaObject relation;
-            do {
+            do { // The name can refer to another object after a wait.
+                locks.releaseTransactionLocksAfter(lockCount);
                 relation = resolve(session, name);
                 lock(session, relation, session.authorizer());
             } while (resolve(session, name).id() != relation.id());
@@ -60,7 +59,7 @@ record LockTablesPlan(LockTables node) implements CommandPlan {
 
     private void lock(SessionControl session, SchemaObject relation, Authorizer user) {
         user.requireAny(relation, sufficientPrivileges());
-        session.lock(locksOf(relation), node.nowait());
+        session.lock(relation.id(), LockMode.valueOf(node.mode().name()), node.nowait());
         if (relation instanceof ViewDef view) {
             view.dependencies().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
@@ -81,35 +80,5 @@ record LockTablesPlan(LockTables node) implements CommandPlan {
             sufficient.add(Privilege.SELECT);
         }
         return sufficient;
-    }
-
-    private Map<LockKey, LockMode> locksOf(SchemaObject relation) {
-        Map<LockKey, LockMode> locks = new LinkedHashMap<>();
-        LockKey table = LockKey.table(relation.id());
-        LockKey name = CatalogLocks.ofName(relation.name());
-        LockKey rows = CatalogLocks.ofRowShare(relation.id());
-        switch (node.mode()) {
-            case ACCESS_SHARE -> locks.put(name, LockMode.SHARED);
-            case ROW_SHARE -> {
-                locks.put(name, LockMode.SHARED);
-                locks.put(rows, LockMode.SHARED);
-            }
-            case ROW_EXCLUSIVE -> locks.put(table, LockMode.INTENTION_EXCLUSIVE);
-            case SHARE_UPDATE_EXCLUSIVE -> {
-                locks.put(CatalogLocks.ofDefinition(relation.id()), LockMode.EXCLUSIVE);
-                locks.put(table, LockMode.INTENTION_EXCLUSIVE);
-            }
-            case SHARE -> locks.put(table, LockMode.SHARED);
-            case SHARE_ROW_EXCLUSIVE -> locks.put(table, LockMode.EXCLUSIVE);
-            case EXCLUSIVE -> {
-                locks.put(rows, LockMode.EXCLUSIVE);
-                locks.put(table, LockMode.EXCLUSIVE);
-            }
-            case ACCESS_EXCLUSIVE -> {
-                locks.put(name, LockMode.EXCLUSIVE);
-                locks.put(table, LockMode.EXCLUSIVE);
-            }
-        }
-        return locks;
     }
 }

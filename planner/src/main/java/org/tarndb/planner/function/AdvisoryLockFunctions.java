@@ -20,7 +20,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
         declareMode(d, LockMode.EXCLUSIVE, "", "an exclusive");
-        declareMode(d, LockMode.SHARED, "_shared", "a shared");
+        declareMode(d, LockMode.SHARE, "_shared", "a shared");
         d.scalar("pg_advisory_unlock_all() -> text", "Releases all session-level locks.", a -> {
                     SystemFunctions.services(a).locks().releaseSessionLocks();
                     return "";
@@ -75,7 +75,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
         SessionServices session = SystemFunctions.services(a);
         boolean held = session.locks().unlock(key(a), mode);
         if (!held) {
-            session.warn("you don't own a lock of type " + (mode == LockMode.SHARED ? "ShareLock" : "ExclusiveLock"));
+            session.warn("you don't own a lock of type " + (mode == LockMode.SHARE ? "ShareLock" : "ExclusiveLock"));
         }
         return held;
     }

@@ -2,6 +2,7 @@ package org.tarndb.planner.function;
 
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockOwner;
@@ -32,6 +33,9 @@ public interface ClientConnection {
 
     /** Returns whether a lock owner belongs to this connection. */
     boolean includes(LockOwner owner);
+
+    /** Returns the owners of the locks and lock requests that the connection is waiting for. */
+    List<LockOwner> blockers();
 
     /** Cancels the running statement, if there is one. */
     void cancel();

@@ -1,8 +1,12 @@
 package org.tarndb.planner.function;
 
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockOwner;
 
 /** Functions that identify, cancel and terminate connections. */
 final class ConnectionFunctions implements FunctionLibrary {
@@ -27,10 +31,33 @@ final class ConnectionFunctions implements FunctionLibrary {
                         a -> signal(a, ConnectionFunctions::terminate))
                 .volatileResult();
         d.scalar(
+                        "pg_blocking_pids(pid integer) -> integer[]",
+                        "Network connections whose locks a network connection is waiting for.",
+                        ConnectionFunctions::blockingPids)
+                .volatileResult();
+        d.scalar(
+                        "pg_isolation_test_session_is_blocked(pid integer, others integer[]) -> boolean",
+                        "Whether a connection is waiting for one of the others, for PostgreSQL's isolation tester.",
+                        a -> !Collections.disjoint(blockingPids(a), (List<?>) a.value(1)))
+                .volatileResult();
+        d.scalar(
                         "pg_is_in_recovery() -> boolean",
                         "Whether this node is a follower.",
                         a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
                 .volatileResult();
+    }
+
+    private static List<Long> blockingPids(Arguments a) {
+        Collection<ClientConnection> connections = SystemFunctions.services(a).connections();
+        List<LockOwner> blockers = connections.stream()
+                .filter(connection -> connection.processId() == a.integer(0))
+                .flatMap(connection -> connection.blockers().stream())
+                .toList();
+        return connections.stream()
+                .filter(connection -> blockers.stream().anyMatch(connection::includes))
+                .map(connection -> (long) connection.processId())
+                .sorted()
+                .toList();
     }
 
     private static void terminate(ClientConnection connection) {

@@ -15,6 +15,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.simple.SimpleSelectPlanner;
 import org.tarndb.planner.calcite.QueryCompilation;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.storage.catalog.ColumnDef;
 
@@ -46,6 +47,13 @@ final class DefaultQueryPlanner implements QueryPlanner {
     public Plan planSource(Select select, SourceColumns columns) {
         Plan simple = useFastPath ? SimpleSelectPlanner.planSource(select, columns, context) : null;
         return simple != null ? simple : compilation().planSource(select, columns);
+    }
+
+    @Override
+    public void planRecheck(Recheck recheck) {
+        if (compilation != null) {
+            compilation.planRecheck(recheck);
+        }
     }
 
     @Override

@@ -5,8 +5,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
+import org.tarndb.planner.exec.modify.LockRows;
+import org.tarndb.planner.exec.modify.ModifyScan;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.scan.IndexOnlyScan;
@@ -14,6 +17,7 @@ import org.tarndb.planner.exec.scan.IndexScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -27,6 +31,7 @@ import org.tarndb.txn.view.ReadView;
  * A plan and the assumptions under which it remains usable. Immutable.
  *
  * @param catalog the catalog that the plan is bound to, compared by identity
+ * @param targets the tables in which the plan writes or locks rows
  * @param sizes the table sizes at planning time. Applications often prepare statements before loading their tables, and
  *     a plan chosen for empty tables can be very slow for full ones.
  * @param asOfNodes the AS OF nodes, each bound to the catalog of a historical version
@@ -37,6 +42,7 @@ public record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
         Map<Integer, SqlType> parameterTargets,
+        List<TableDef> targets,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
         RequiredPrivileges privileges,
@@ -58,10 +64,14 @@ public record PlannedStatement(
                 plan,
                 Map.copyOf(parameterTargets),
                 new ArrayList<>(1),
+                new ArrayList<>(1),
                 new ArrayList<>(0),
                 privileges,
                 new ArrayList<>(0),
                 snapshotSources);
+        if ((plan instanceof ExplainPlan explain ? explain.explained() : planned.executable()) instanceof DmlPlan dml) {
+            planned.targets.add(dml.table());
+        }
         planned.collectAssumptions(plan.operators(), view);
         return planned;
     }
@@ -77,6 +87,11 @@ public record PlannedStatement(
         } else if (node instanceof SnapshotScan scan) {
             snapshotScans.add(scan);
         } else if (node != null) {
+            if (node instanceof LockRows lockRows) {
+                lockRows.locks().recheck().tables().forEach(locked -> targets.add(locked.table()));
+            } else if (node instanceof ModifyScan modify) {
+                targets.add(modify.statement().table());
+            }
             TableDef table = tableOf(node);
             if (table != null) {
                 sizes.add(new TableSize(table, rowCount(view, table)));

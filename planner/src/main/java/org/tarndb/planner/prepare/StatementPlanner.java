@@ -74,8 +74,7 @@ public final class StatementPlanner {
             PrivilegeCollector privileges) {
         if (statement instanceof Explain node) {
             StatementPlan explained = plan(node.statement(), searchPath, view, parameterTypes, execution, privileges);
-            return new ExplainPlan(
-                    node, explained instanceof PointQuery point ? point.fallback() : explained, view.catalog());
+            return new ExplainPlan(node, explained instanceof PointQuery point ? point.fallback() : explained);
         }
         if (statement instanceof SessionStatement) {
             throw StatementErrors.unsupported("EXPLAIN of this statement", statement);

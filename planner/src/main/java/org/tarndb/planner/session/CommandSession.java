@@ -1,7 +1,6 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
@@ -14,6 +13,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
@@ -25,7 +25,6 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.indexbuild.BuildStatus;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -33,12 +32,14 @@ import org.tarndb.txn.view.ReadView;
 final class CommandSession implements SessionControl {
 
     private final DefaultSession session;
+    private final DefaultPreparedSql prepared;
     private final ParsedStatement parsed;
     private final StatementContext context;
 
-    CommandSession(DefaultSession session, ParsedStatement parsed, StatementContext context) {
+    CommandSession(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
         this.session = session;
-        this.parsed = parsed;
+        this.prepared = prepared;
+        this.parsed = prepared.parsed();
         this.context = context;
     }
 
@@ -160,8 +161,13 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public void lock(Map<LockKey, LockMode> locks, boolean nowait) {
-        session.transaction().lockTable(locks, nowait, cancellation());
+    public void lock(long tableId, LockMode mode, boolean nowait) {
+        session.transaction().lockTable(tableId, mode, nowait, cancellation());
+    }
+
+    @Override
+    public StatementPlan lockedPlan(StatementScope scope) {
+        return session.lockedPlan(prepared, scope, context);
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -109,6 +110,19 @@ final class DefaultNamedStatement implements NamedStatement {
                         used == arguments.count() ? arguments : arguments.slice(0, used),
                         DefaultSession.NO_TIMEOUT,
                         cancellation);
+    }
+
+    /** Executes the statement. With {@code onDemand}, a locking query locks each row when it is fetched. */
+    Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
+        if (prepared == null || !onDemand || !(prepared.planned().plan() instanceof LockingPlan)) {
+            return execute(arguments, cancellation);
+        }
+        prepared.session().setFetchesOnDemand(true);
+        try {
+            return execute(arguments, cancellation);
+        } finally {
+            prepared.session().setFetchesOnDemand(false);
+        }
     }
 
     /** Returns the command tag without its row count. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.statement.CommandPlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -10,6 +9,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -72,15 +72,19 @@ final class DefaultPortal implements Portal {
         return statement.footprint().plus(bytes);
     }
 
-    /** Executes the statement on the first call. Later calls only check that more rows can be fetched. */
-    void run() {
+    /**
+     * Executes the statement on the first call. Later calls only check that more rows can be fetched.
+     *
+     * @param onDemand whether the caller may stop reading at any row
+     */
+    void run(boolean onDemand) {
         if (failed || (started && !command.isEmpty() && statement.columns().isEmpty())) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
         }
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation);
+            Result result = statement.execute(parameters, cancellation, onDemand);
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
@@ -108,29 +112,33 @@ final class DefaultPortal implements Portal {
         if (rows != null) {
             failed = true;
             if (rows.isStreaming() || !isCommand()) {
-cancellation.throwIfCancelled();
-}
-if (!advance(rows)) { close(); }
+                cancellation.throwIfCancelled();
+            }
+            if (!advance(rows)) {
+                close();
+            }
             failed = false;
         }
-        return rows; }
+        return rows;
+    }
 
-/** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
-private boolean isCommand() {
-DefaultPreparedSql prepared = statement.prepared();
-return prepared != null && prepared.planned().plan() instanceof CommandPlan;
-}
+    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    private boolean isCommand() {
+        DefaultPreparedSql prepared = statement.prepared();
+        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+    }
 
-private boolean advance(Rows source) {
-try {
-return source.next();
-} catch (TarnException e) {
-DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
-throw prepared.session().identity().redact(e, prepared);
-}
-}
+    private boolean advance(Rows source) {
+        try {
+            return source.next();
+        } catch (TarnException e) {
+            DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
+            throw prepared.session().identity().redact(e, prepared);
+        }
+    }
 
-@Override public String tag(long fetchedRows) {
+    @Override
+    public String tag(long fetchedRows) {
         return switch (command) {
             case "SELECT", "INSERT 0", "UPDATE", "DELETE", "MERGE", "COPY", "FETCH", "MOVE" ->
                 command + " " + (updateCount + fetchedRows);

@@ -133,8 +133,21 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         }
         DefaultNamedStatement statement =
                 count == 0 ? new DefaultNamedStatement(null, types, parameterOids) : prepare(sql, types, parameterOids);
+        while (awaitsNewParameterTypes(statement)) {
+            statement = prepare(sql, types, parameterOids);
+        }
         objects.add(name, statement);
         return statement;
+    }
+
+    /** Waits for DDL on the target tables, from which the client's parameter types are inferred once and for all. */
+    private boolean awaitsNewParameterTypes(DefaultNamedStatement statement) {
+        DefaultPreparedSql prepared = statement.prepared();
+        Cancellation cancellation = running;
+        return prepared != null
+                && cancellation != null
+                && !prepared.parameterTypes().isEmpty()
+                && prepared.planned().targets().stream().anyMatch(table -> transaction.awaitDdl(table, cancellation));
     }
 
     private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
@@ -200,7 +213,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
-    public void execute(Portal target, boolean last) {
+    public void execute(Portal target, boolean last, boolean partial) {
         DefaultPortal portal = (DefaultPortal) target;
         Statement statement = portal.statement().syntax();
         requireRunnable(statement);
@@ -221,7 +234,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             if (endsBlock && !transaction.isInBlock()) {
                 session.warn("there is no transaction in progress");
             }
-            portal.run();
+            portal.run(partial);
         }
     }
 
@@ -303,6 +316,14 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     @Override
     public boolean includes(LockOwner owner) {
         return transaction.locks().includes(owner);
+    }
+
+    @Override
+    public List<LockOwner> blockers() {
+        return session.engine().database().lockStatuses().stream()
+                .filter(lock -> includes(lock.owner()))
+                .flatMap(lock -> lock.waitsFor().stream())
+                .toList();
     }
 
     @Override

@@ -12,8 +12,12 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.BinaryCopyStream;
@@ -32,6 +36,7 @@ import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
+import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
@@ -48,6 +53,7 @@ import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -55,6 +61,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
@@ -100,6 +107,9 @@ public final class DefaultSession implements Session {
 
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
+
+    private long maxRows;
+    private boolean fetchesOnDemand;
 
     private @Nullable StatementContext running;
     private boolean closed;
@@ -154,6 +164,11 @@ public final class DefaultSession implements Session {
         try {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
+            // The statement may be valid for the definition that a running migration is about to commit.
+            TableDef target = targetOf(parsed, transaction.view(), e);
+            if (target != null && transaction.awaitDdl(target, cancellation)) {
+                return plan(parsed, cancellation);
+            }
             if (!engine.database().isReplicated() || !parsed.readsReplicatedData()) {
                 throw e;
             }
@@ -161,6 +176,19 @@ public final class DefaultSession implements Session {
             transaction.awaitCurrent(cancellation);
             return planOnLocalState(parsed, cancellation);
         }
+    }
+
+    /** Returns the table that a statement writes to, if another definition of it could avoid a planning error. */
+    private static @Nullable TableDef targetOf(ParsedStatement parsed, ReadView view, TarnException error) {
+        Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
+        QualifiedName name = body instanceof DmlStatement dml ? dml.table() : null;
+        return name != null
+                        && name.parts().size() <= 2
+                        && error.code().sqlState().matches("(22|42)...")
+                        && error.code() != ErrorCode.INSUFFICIENT_PRIVILEGE
+                        && new NameResolver(view.catalog(), parsed.path()).find(name) instanceof TableDef table
+                ? table
+                : null;
     }
 
     private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
@@ -329,7 +357,9 @@ public final class DefaultSession implements Session {
         Result result = null;
         try {
             running = context;
-            result = prepared.planned().plan() instanceof ExportPlan plan ? export(prepared, plan, context) : run(prepared, context);
+            result = prepared.planned().plan() instanceof ExportPlan plan
+                    ? export(prepared, plan, context)
+                    : run(prepared, context);
         } finally {
             running = null;
             if (transaction.commitsEachStatement()) {
@@ -374,16 +404,20 @@ public final class DefaultSession implements Session {
     }
 
     /** Passes the rows of COPY TO to their destination. If that fails, the changes of the source are undone. */
-private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
-long[] count = new long[1];
-Runnable copy = () -> {
-try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
-count[0] = plan.export(rows, context);
-}
-};
-if (plan.source() instanceof QueryPlan) { copy.run(); } else { new CommandSession(this, prepared.parsed(), context).atomically(copy); }
-return Result.ofCount(count[0]);
-}
+    private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
+        long[] count = new long[1];
+        Runnable copy = () -> {
+            try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
+                count[0] = plan.export(rows, context);
+            }
+        };
+        if (plan.source() instanceof QueryPlan) {
+            copy.run();
+        } else {
+            new CommandSession(this, prepared, context).atomically(copy);
+        }
+        return Result.ofCount(count[0]);
+    }
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().executable();
@@ -421,24 +455,60 @@ return Result.ofCount(count[0]);
     }
 
     /**
-     * Executes SELECT ... FOR UPDATE or FOR SHARE. It runs as a writing statement and then, like any query, waits until
+     * Executes a query with a locking clause. It runs as a writing statement and then, like any query, waits until
      * the data that it read is confirmed.
      */
     private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
-            StatementPlan plan = currentPlan(prepared, scope.view(), context);
-            Rows locked = plan instanceof LockingPlan locking ? locking.open(scope, context) : ((QueryPlan) plan).open(scope.view(), context);
-if (!transaction.commitsEachStatement()) {
-scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
-}
-return locked;
-});
+            StatementPlan plan = lockedPlan(prepared, scope, context);
+            Rows locked = plan instanceof LockingPlan locking
+                    ? open(locking, prepared.sql(), scope, context)
+                    : ((QueryPlan) plan).open(scope.view(), context);
+            if (!transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
+            }
+            return locked;
+        });
         return Result.ofRows(rows);
+    }
+
+    /** Locks only the rows that the client reads, unless the query also writes. */
+    private Rows open(LockingPlan plan, String sql, StatementScope scope, StatementContext context) {
+        boolean lazy = fetchesOnDemand && !transaction.commitsEachStatement();
+        if ((!lazy && maxRows == 0) || plan.writes()) {
+            return plan.open(scope, context);
+        }
+        Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
+        if (!lazy) {
+            return materialize(rows, maxRows);
+        }
+        Transaction current = transaction.current();
+        return new ForwardingRows(rows) {
+            @Override
+            public boolean next() {
+                return current.resume(sql, scope, rows::next);
+            }
+
+            @Override
+            public void close() {
+                rows.close();
+            }
+        };
+    }
+
+    @Override
+    public void setMaxRows(long maxRows) {
+        this.maxRows = maxRows;
+    }
+
+    /** Declares whether the caller is a cursor, which may stop reading at any row. */
+    void setFetchesOnDemand(boolean onDemand) {
+        fetchesOnDemand = onDemand;
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
         return run(prepared.sql(), context.cancellation(), scope -> {
-            DmlPlan plan = (DmlPlan) currentPlan(prepared, scope.view(), context);
+            DmlPlan plan = (DmlPlan) lockedPlan(prepared, scope, context);
             Result result = plan.run(scope, context);
             if (result.rows() != null && !transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed();
@@ -452,7 +522,7 @@ return locked;
         try (Pin pin = engine.database().stores().pin()) {
             plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
         }
-        return plan.execute(new CommandSession(this, prepared.parsed(), context));
+        return plan.execute(new CommandSession(this, prepared, context));
     }
 
     /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
@@ -496,6 +566,25 @@ return locked;
                             ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
+    }
+
+    /** Returns a writing statement's plan after locking its target tables, which may restart it (rule S3). */
+    StatementPlan lockedPlan(DefaultPreparedSql prepared, StatementScope scope, StatementContext context) {
+        StatementPlan plan;
+        try {
+            plan = currentPlan(prepared, scope.view(), context);
+        } catch (TarnException e) {
+            TableDef target = targetOf(prepared.parsed(), scope.view(), e);
+            if (target != null) {
+                scope.lockTarget(target, searchPath());
+            }
+            throw e;
+        }
+        List<TableDef> targets = prepared.planned().targets();
+        for (int i = 0; i < targets.size(); i++) {
+            scope.lockTarget(targets.get(i), searchPath());
+        }
+        return plan;
     }
 
     /** Returns a plan that is valid for the view, replanning the statement if necessary. */

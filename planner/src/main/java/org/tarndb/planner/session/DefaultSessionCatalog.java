@@ -85,7 +85,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public long nextValue(String name, Cancellation cancellation) {
-        SequenceDef sequence = writable(name, "nextval");
+        SequenceDef sequence = writable(name, "nextval", cancellation);
         authorizeNextValue(sequence);
         long value = counters().next(sequence, cancellation);
         currentValues.put(sequence.id(), value);
@@ -129,7 +129,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
-        SequenceDef sequence = writable(name, "setval");
+        SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
         counters().set(sequence, position, cancellation);
         if (position.called()) {
@@ -157,11 +157,14 @@ final class DefaultSessionCatalog implements SessionCatalog {
         session.identity().authorizer().requireAny(sequence, List.of(alternatives));
     }
 
-    private SequenceDef writable(String name, String function) {
+    private SequenceDef writable(String name, String function, Cancellation cancellation) {
         SequenceDef sequence = sequence(name);
         if (session.readOnly()) {
             throw new TarnException(
                     ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + function + "() in a read-only transaction");
+        }
+        while (!session.transaction().lockSequence(sequence, cancellation)) {
+            sequence = sequence(name);
         }
         return sequence;
     }

@@ -21,6 +21,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
@@ -154,6 +155,9 @@ final class SessionCommands {
             throw new TarnException(
                     ErrorCode.NO_ACTIVE_TRANSACTION, "DECLARE CURSOR can only be used in transaction blocks");
         }
+        if (node.hold() && Objects.requireNonNull(query.prepared()).planned().plan() instanceof LockingPlan) {
+            throw StatementErrors.unsupported("a locking clause in a cursor WITH HOLD", node.name());
+        }
         DefaultPortal cursor = new DefaultPortal(
                 query, control.context().parameters().copy(), column -> false, session.newCancellation());
         if (node.hold()) {
@@ -161,7 +165,7 @@ final class SessionCommands {
         }
         objects.add(node.name().text(), cursor);
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
-            cursor.run();
+            cursor.run(true);
         } catch (RuntimeException e) {
             objects.closePortal(node.name().text());
             throw e;
@@ -174,7 +178,7 @@ final class SessionCommands {
             throw StatementErrors.unsupported("fetching the current row again", node.name());
         }
         try (Cancellation.Registration link = cursor.cancellation().follow(cancellation)) {
-            cursor.run();
+            cursor.run(true);
             if (!node.move()) {
                 return Result.ofRows(session.materialize(cursor.remainingRows(), node.count()));
             }

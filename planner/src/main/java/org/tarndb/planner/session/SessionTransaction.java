@@ -10,6 +10,8 @@ import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -168,23 +170,61 @@ final class SessionTransaction {
         return locks;
     }
 
-    /** Acquires the locks of LOCK TABLE without starting the transaction, which would take its read snapshot. */
-    void lockTable(Map<LockKey, LockMode> requested, boolean nowait, Cancellation cancellation) {
+    /** Executes LOCK TABLE without starting the transaction, which would take its read snapshot. */
+    void lockTable(long tableId, LockMode mode, boolean nowait, Cancellation cancellation) {
         if (commitsEachStatement()) {
             throw new TarnException(
                     ErrorCode.NO_ACTIVE_TRANSACTION, "LOCK TABLE can only be used in transaction blocks");
         }
         requireNotFailed();
-        LockWait timed = lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
-        LockWait wait = nowait ? LockWait.NOWAIT : timed;
         int before = locks.transactionLockCount();
         try {
-            requested.forEach((key, mode) -> locks.lock(SessionLocks.Scope.TRANSACTION, key, mode, wait, cancellation));
-            locks.awaitPreparedCommits(timed, cancellation);
+            lock(tableId, mode, nowait ? LockWait.NOWAIT : lockWait(), cancellation);
+            locks.awaitPreparedCommits(lockWait(), cancellation);
         } catch (TarnException e) {
             locks.releaseTransactionLocksAfter(before);
             throw e;
         }
+    }
+
+    /** Excludes DDL on a sequence until the transaction ends (rule S4). Returns false if it is no longer current. */
+    boolean lockSequence(SequenceDef sequence, Cancellation cancellation) {
+        int before = locks.transactionLockCount();
+        lock(sequence.id(), LockMode.ROW_EXCLUSIVE, lockWait(), cancellation);
+        if (locks.transactionLockCount() == before) {
+            return true;
+        }
+        boolean isCurrent = false;
+        try {
+            locks.awaitPreparedDdl(sequence.id(), lockWait(), cancellation);
+            isCurrent = sequence.equals(latestCatalog().object(sequence.id()));
+            return isCurrent;
+        } finally {
+            if (!isCurrent) {
+                locks.releaseTransactionLocksAfter(before);
+            }
+        }
+    }
+
+    /** Waits for any transaction that is altering a table, and returns whether the table has changed. */
+    boolean awaitDdl(TableDef table, Cancellation cancellation) {
+        int before = locks.transactionLockCount();
+        try {
+            lock(table.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation);
+            locks.awaitPreparedDdl(table.id(), lockWait(), cancellation);
+        } finally {
+            locks.releaseTransactionLocksAfter(before);
+        }
+        TableDef current = view().catalog().table(table.id());
+        return current == null || !current.hasSameDefinition(table);
+    }
+
+    private void lock(long objectId, LockMode mode, LockWait wait, Cancellation cancellation) {
+        locks.lock(SessionLocks.Scope.TRANSACTION, LockKey.table(objectId), mode, wait, cancellation);
+    }
+
+    private LockWait lockWait() {
+        return lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
     }
 
     long lockTimeoutNanos() {

@@ -210,7 +210,7 @@ class AnomaliesTest {
             attempt(t2, "COMMIT");
         }
         String rows = t3.run("SELECT * FROM test");
-        check(Anomaly.PMP_WRITE, level, rows.equals("[[2, 30]]"));
+        check(Anomaly.PMP_WRITE, level, !failed && rows.equals("[[1, 20], [2, 30]]"));
     }
 
     @ParameterizedTest

@@ -20,6 +20,8 @@ import org.tarndb.storage.type.SqlType;
 
 /** A session wrapper with convenience methods for tests. */
 final class Client implements AutoCloseable {
+    static final String ERROR = "error ";
+
     private final DefaultSession session;
     private volatile Cancellation cancellation;
 
@@ -67,6 +69,21 @@ final class Client implements AutoCloseable {
         PreparedSql prepared = session.prepare(sql);
         cancellation = session.newCancellation();
         return session.execute(prepared, parameters(parameters), 0, cancellation);
+    }
+
+    /** Returns the rows as text, the update count, or {@link #ERROR} and the SQLSTATE (40000 for a cascading rollback). */
+    String outcome(String sql) {
+        try {
+            Result result = execute(sql);
+            return result.rows() == null
+                    ? Long.toString(result.updateCount())
+                    : readAll(result.rows()).toString();
+        } catch (TarnException e) {
+            return ERROR
+                    + (e.code() == ErrorCode.DEPENDENCY_ROLLED_BACK
+                            ? "40000"
+                            : e.code().sqlState());
+        }
     }
 
     /** Cancels the most recent statement. */

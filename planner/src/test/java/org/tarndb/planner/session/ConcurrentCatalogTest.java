@@ -125,9 +125,10 @@ class ConcurrentCatalogTest {
         assertEquals("[[2]]", second.run("SELECT nextval('s')"));
         assertEquals("[[1]]", first.run("SELECT currval('s')"));
         first.run("ALTER SEQUENCE s INCREMENT 10");
-        assertEquals("[[3]]", second.run("SELECT nextval('s')"));
+        Call<String> next = second.startBlocked("SELECT nextval('s')");
         first.run("COMMIT");
-        assertEquals("[[13]]", second.run("SELECT nextval('s')"));
+        db.scheduler.runUntilIdle();
+        assertEquals("[[12]]", next.result());
     }
 
     @Test

@@ -247,32 +247,16 @@ public final class TableDef implements SchemaObject {
     }
 
     /**
-     * Returns whether rows written under an earlier definition of this table are still valid. Their row schema must be
-     * readable, and every NOT NULL column must be guaranteed to have a value.
+     * Returns whether another version of this table has the same name, row format, columns, primary key and checks. These
+     * are the properties that cannot change while another transaction writes to the table (I9).
      */
-    public boolean acceptsRowsOf(TableDef earlier) {
-        if (columns.equals(earlier.columns) && schemas == earlier.schemas) {
-            return true;
-        }
-        if (!schemas.canRead(earlier.schemas)) {
-            return false;
-        }
-        for (int i = 0; i < columns.size(); i++) {
-            if (!columns.get(i).nullable()
-                    && !earlier.excludesNull(schemas.columns().get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean excludesNull(RowSchemas.Column column) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (schemas.columns().get(i).id() == column.id()) {
-                return !columns.get(i).nullable();
-            }
-        }
-        return column.missingValue() != null;
+    public boolean hasSameDefinition(TableDef other) {
+        return this == other
+                || (layout().schemaId() == other.layout().schemaId()
+                        && name().equals(other.name())
+                        && columns.equals(other.columns)
+                        && primaryKey().equals(other.primaryKey())
+                        && checks().equals(other.checks()));
     }
 
     TableDef withIndex(IndexDef index) {

@@ -188,14 +188,6 @@ public final class RowSchemas {
         return new RowSchemas((schemaId + 1) % SCHEMA_IDS, lastId, changed, List.of());
     }
 
-    /** Returns whether this history can read rows written in the current schema of {@code other}. */
-    public boolean canRead(RowSchemas other) {
-        List<StoredColumn> written = other.storedColumns();
-        return schemaId == other.schemaId
-                ? storedColumns().equals(written)
-                : oldSchemas.contains(new OldSchema(other.schemaId, written));
-    }
-
     private List<StoredColumn> storedColumns() {
         return columns.stream()
                 .map(column -> new StoredColumn(column.id(), column.type()))

@@ -57,7 +57,7 @@ public class LockBenchmark {
 
     private static final class Owner extends LockOwner {
         Owner() {
-            super(1);
+            super(1, 0);
         }
 
         @Override
@@ -79,7 +79,7 @@ public class LockBenchmark {
     public void oneInsert(Rows rows) {
         Owner owner = new Owner();
         byte[] key = rows.nextKey();
-        lock(owner, TABLE, LockMode.INTENTION_EXCLUSIVE);
+        lock(owner, TABLE, LockMode.ROW_EXCLUSIVE);
         lock(owner, LockKey.row(1, key), LockMode.EXCLUSIVE);
         lock(owner, LockKey.uniqueKey(2, key), LockMode.EXCLUSIVE);
         locks.releaseAll(owner);

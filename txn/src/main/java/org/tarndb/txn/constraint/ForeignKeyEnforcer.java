@@ -37,7 +37,7 @@ public final class ForeignKeyEnforcer {
          *
          * @throws TarnException SERIALIZATION_FAILURE if the row differs from the transaction's read snapshot
          */
-        byte @Nullable [] lockLatest(TableDef table, byte[] key);
+        byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode);
 
         void delete(TableDef table, byte[] key, byte[] row);
 
@@ -49,6 +49,7 @@ public final class ForeignKeyEnforcer {
     private final OriginalRows originalRows;
     private final ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
+    private final Map<Long, ForeignKeyMapping> lockedMappings = new HashMap<>(4);
     private final PendingKeys addedReferences;
     private final PendingKeys removedKeys;
 
@@ -115,7 +116,10 @@ public final class ForeignKeyEnforcer {
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
-                addedReferences.addIfImmediate(mapping, key);
+                ForeignKeyMapping locked = lockTables(mapping);
+                if (locked != null) {
+                    addedReferences.addIfImmediate(locked, key);
+                }
             }
         }
     }
@@ -130,17 +134,15 @@ public final class ForeignKeyEnforcer {
             if (key == null || (newRow != null && Arrays.equals(key, mapping.keyOf(newRow)))) {
                 continue;
             }
-            lockForRemoval(mapping, key);
+            mapping = lockTables(mapping);
+            if (mapping == null) {
+                continue;
+            }
             removedKeys.addIfImmediate(mapping, key);
             byte[] before = originalRows.atStart(table, rowKey, oldRow);
             byte[] originalKey = before == null ? null : mapping.keyOf(before);
             applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
         }
-    }
-
-    /** Prevents new references to a key. Only the writers of the referencing table can add them. */
-    private void lockForRemoval(ForeignKeyMapping mapping, byte[] key) {
-        statement.lockKey(mapping.referencing(), mapping.lockKey(key), LockMode.EXCLUSIVE);
     }
 
     private void applyRule(KeyRemoval removal, byte[] rowKey) {
@@ -154,6 +156,19 @@ public final class ForeignKeyEnforcer {
     private ForeignKeyMapping mapping(ForeignKeyReference reference) {
         return mappings.computeIfAbsent(
                 reference.key().id(), id -> ForeignKeyMapping.of(statement.catalog(), reference));
+    }
+
+    /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
+    private @Nullable ForeignKeyMapping lockTables(ForeignKeyMapping mapping) {
+        return lockedMappings.computeIfAbsent(mapping.key().id(), id -> {
+            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.ROW_SHARE);
+            statement.lock(LockKey.table(mapping.referenced().id()), LockMode.ROW_SHARE);
+            Catalog catalog = statement.catalog();
+            return catalog.table(mapping.referencing().id()) == mapping.referencing()
+                            && catalog.table(mapping.referenced().id()) == mapping.referenced()
+                    ? mapping
+                    : mappingIn(catalog, id, mapping.referenced().id());
+        });
     }
 
     /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
@@ -183,7 +198,7 @@ public final class ForeignKeyEnforcer {
 
     /**
      * Checks the write set at commit against foreign keys that were added online after the rows were written. The
-     * statements took no locks and ran no actions for these keys.
+     * statements ran no checks or actions for these keys.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if a referential action was missed
      */
@@ -191,7 +206,6 @@ public final class ForeignKeyEnforcer {
         collectAll(filter);
         addedReferences.drain(checks::requireKeyExists);
         removedKeys.drain((mapping, key) -> {
-            lockForRemoval(mapping, key);
             try {
                 checks.requireUnreferenced(mapping, key);
             } catch (TarnException e) {
@@ -232,13 +246,16 @@ public final class ForeignKeyEnforcer {
 
     private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            if (filter.test(foreignKey)) {
-                collectAddedReferences(mapping(new ForeignKeyReference(table, foreignKey)), writeSet);
+            ForeignKeyMapping mapping =
+                    filter.test(foreignKey) ? lockTables(mapping(new ForeignKeyReference(table, foreignKey))) : null;
+            if (mapping != null) {
+                collectAddedReferences(mapping, writeSet);
             }
         }
         for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
-            if (filter.test(reference.key())) {
-                collectRemovedKeys(mapping(reference), writeSet);
+            ForeignKeyMapping mapping = filter.test(reference.key()) ? lockTables(mapping(reference)) : null;
+            if (mapping != null) {
+                collectRemovedKeys(mapping, writeSet);
             }
         }
     }
@@ -288,7 +305,7 @@ public final class ForeignKeyEnforcer {
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null || writeSet.isTruncated(tableId)) {
             // The foreign key is this transaction's own, or the removed keys are not in the write set.
-            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARED);
+            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             checks.requireAllKeysExist(mapping);
             return;
         }
@@ -298,6 +315,8 @@ public final class ForeignKeyEnforcer {
             byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
             byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
+                // The row may have been updated before an online build made its columns a key.
+                statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
                 removedKeys.add(mapping, oldKey);
             }
         }

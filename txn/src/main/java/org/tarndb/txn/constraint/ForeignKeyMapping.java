@@ -14,7 +14,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
-import org.tarndb.txn.lock.LockKey;
 
 /**
  * A foreign key resolved against its two tables. Translates between referencing rows and referenced keys, and creates
@@ -95,12 +94,6 @@ final class ForeignKeyMapping {
         return referencedCodec.hasNull(referenced.layout(), referencedRow)
                 ? null
                 : referencedCodec.keyOf(referenced.layout(), referencedRow);
-    }
-
-    LockKey lockKey(byte[] referencedKey) {
-        return referencedIndex == null
-                ? LockKey.primaryKey(referenced.id(), referencedKey)
-                : LockKey.uniqueKey(referencedIndex.index().id(), referencedKey);
     }
 
     /** Returns a lookup for the referenced row with the key. */

@@ -1,17 +1,17 @@
 package org.tarndb.txn.constraint;
 
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.tarndb.storage.sort.SpillQueue;
-import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.statement.RunningStatement;
 
 /** The referenced key values that a statement must check. Drops recent repetitions and spills. Not thread-safe. */
 final class PendingKeys {
     private static final int ENTRY_BYTES = 128;
 
-    private record Key(long foreignKeyId, LockKey lock) {}
+    private record Key(long foreignKeyId, ByteBuffer value) {}
 
     private final RunningStatement statement;
     private final SpillQueue<ForeignKeyMapping> queue;
@@ -34,7 +34,7 @@ final class PendingKeys {
         if (recentBytes > statement.transaction().sorts().scratchBytes()) {
             forgetRecent();
         }
-        if (recent.add(new Key(mapping.key().id(), mapping.lockKey(key)))) {
+        if (recent.add(new Key(mapping.key().id(), ByteBuffer.wrap(key)))) {
             recentBytes += ENTRY_BYTES + key.length;
             queue.add(mapping, key);
         }

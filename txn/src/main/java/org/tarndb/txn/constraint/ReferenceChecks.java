@@ -20,7 +20,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
- * prepared or in-progress transaction that could still resolve it.
+ * prepared commit, or any deletion in progress, that could still resolve it.
  */
 final class ReferenceChecks {
     private final RunningStatement statement;
@@ -33,19 +33,23 @@ final class ReferenceChecks {
     }
 
     /**
-     * Locks a referenced key in shared mode and checks that it exists.
+     * Checks that a referenced key exists, and locks its row FOR KEY SHARE.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
-        statement.lockKey(mapping.referenced(), mapping.lockKey(referencedKey), LockMode.SHARED);
         RowLookup rows = mapping.rowsWith(referencedKey);
-        boolean waited = false;
+        byte[] lockedRow = mapping.key().referencesPrimaryKey() ? lockRow(rows, referencedKey) : null;
         while (rows.firstInWriteSet(statement) == null) {
-            DatabaseVersion tip = statement.tip();
             DatabaseVersion confirmed = statement.confirmed();
+            DatabaseVersion tip = statement.tip();
+            FoundRow found = rows.firstUnchanged(statement, tip);
+            if (found != null && !Arrays.equals(found.key(), lockedRow)) {
+                lockedRow = lockRow(rows, found.key());
+                continue;
+            }
             boolean isConfirmed = rows.firstUnchanged(statement, confirmed) != null;
-            if (rows.firstUnchanged(statement, tip) != null) {
+            if (found != null) {
                 if (!isConfirmed) {
                     statement.transaction().advanceReadVersion(tip);
                 }
@@ -55,15 +59,16 @@ final class ReferenceChecks {
             if (referencingRow == null) {
                 return; // The statement has since removed the reference.
             }
-            if (isConfirmed) {
-                statement.awaitConfirmed(tip);
-            } else if (!waited && mapping.key().referencesPrimaryKey()) {
-                waited = true;
-                statement.lock(LockKey.row(mapping.referenced().id(), referencedKey), LockMode.SHARED);
-            } else {
+            if (!isConfirmed) {
                 throw mapping.missingKeyError(referencedKey, referencingRow);
             }
+            statement.awaitConfirmed(tip);
         }
+    }
+
+    private byte[] lockRow(RowLookup rows, byte[] rowKey) {
+        statement.lockKey(rows.table(), LockKey.row(rows.table().id(), rowKey), LockMode.FOR_KEY_SHARE);
+        return rowKey;
     }
 
     /**
@@ -96,7 +101,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * Checks that no row references a removed key. The caller's exclusive lock on the key prevents new references.
+     * Checks that no row references a removed key. The caller's lock on the referenced row prevents new references.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -128,7 +133,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * Waits for any transaction that is changing the referencing row, and returns the row's key. Reports a violation if
+     * Waits for any transaction that is deleting the referencing row, and returns the row's key. Reports a violation if
      * the row is confirmed and has already been waited for.
      */
     private byte[] awaitReferencingRow(
@@ -148,10 +153,7 @@ final class ReferenceChecks {
         if (Arrays.equals(waitedFor, referencingRow.key())) {
             throw mapping.stillReferencedError(referencedKey, referencingRow);
         }
-        // A transaction that has locked the whole table holds no lock on the row.
-        statement.lock(LockKey.table(rows.table().id()), LockMode.INTENTION_EXCLUSIVE);
-        statement.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
-        return referencingRow.key();
+        return lockRow(rows, referencingRow.key());
     }
 
     private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -15,6 +16,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
 
 /**
@@ -39,6 +41,10 @@ final class ReferentialActions {
         ReferentialAction action() {
             ForeignKeyDef foreignKey = mapping.key();
             return newRow == null ? foreignKey.onDelete() : foreignKey.onUpdate();
+        }
+
+        boolean deletesRows() {
+            return newRow == null && action() == ReferentialAction.CASCADE;
         }
     }
 
@@ -87,13 +93,19 @@ final class ReferentialActions {
         if (rows == null) {
             return;
         }
-        rows.forEach(statement, statement.tip(), found -> {
-            statement.throwIfCancelled();
-            byte[] current = target.lockLatest(table, found.key());
-            if (current != null && isMatching(mapping, removal, found.key(), current)) {
-                applyAction(mapping, removal, found.key(), current);
-            }
-        });
+        LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
+        // A row that has vanished may still reference the key under a new primary key.
+        for (AtomicBoolean search = new AtomicBoolean(true); search.getAndSet(false); ) {
+            rows.forEach(statement, statement.tip(), found -> {
+                statement.throwIfCancelled();
+                byte[] current = target.lockLatest(table, found.key(), mode);
+                if (current == null) {
+                    search.set(true);
+                } else if (isMatching(mapping, removal, found.key(), current)) {
+                    applyAction(mapping, removal, found.key(), current);
+                }
+            });
+        }
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
@@ -106,7 +118,7 @@ final class ReferentialActions {
 
     private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
         TableDef table = mapping.referencing();
-        if (removal.action() == ReferentialAction.CASCADE && removal.newRow == null) {
+        if (removal.deletesRows()) {
             target.delete(table, key, current);
             return;
         }

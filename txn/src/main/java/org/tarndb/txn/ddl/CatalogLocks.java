@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
@@ -33,16 +34,6 @@ public final class CatalogLocks {
         return LockKey.name(NAMES, name.toString());
     }
 
-    /** Returns the key that serializes ALTER TABLE statements on a table without blocking writers. */
-    public static LockKey ofDefinition(long tableId) {
-        return LockKey.name(DEFINITIONS, "definition of table " + tableId);
-    }
-
-    /** Returns the key on which the ROW SHARE and EXCLUSIVE modes of LOCK TABLE conflict. */
-    public static LockKey ofRowShare(long tableId) {
-        return LockKey.name(DEFINITIONS, "rows of table " + tableId);
-    }
-
     public static LockKey ofUserName(String name) {
         return LockKey.name(USERS, name);
     }
@@ -69,17 +60,14 @@ public final class CatalogLocks {
 
     /** Describes a locked object by its names in the catalog, for error messages and monitoring. */
     public static String describe(Catalog catalog, LockKey key) {
+        SchemaObject object = catalog.object(key.objectId());
         TableDef table = catalog.table(key.objectId());
         return switch (key.kind()) {
-            case TABLE -> table == null ? key.toString() : "table \"" + table.name() + "\"";
+            case TABLE -> object == null ? key.toString() : object.describe();
             case ROW ->
                 table == null
                         ? key.toString()
                         : "row " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
-            case PRIMARY_KEY ->
-                table == null
-                        ? key.toString()
-                        : "primary key " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
             case ADVISORY -> key.toString();
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
             case NAME ->

@@ -28,7 +28,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.lock.LockKey;
@@ -194,7 +193,8 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     private IndexBuild start(Registration registration, Cancellation cancellation) {
-        LockOwner owner = new RegistrationOwner(objectIds.getAsLong(), registration);
+        LockOwner owner =
+                new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
         addRegistrations(1);
         try {
             for (LockKey name : registration.nameLocks()) {
@@ -223,7 +223,7 @@ public final class IndexBuilds implements AutoCloseable {
 
     /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
     private void lockType(LockOwner owner, TypeDef type) {
-        if (!locks.tryAcquire(owner, CatalogLocks.ofDefinition(type.id()), LockMode.SHARED)) {
+        if (!locks.tryAcquire(owner, LockKey.table(type.id()), LockMode.ACCESS_SHARE)) {
             throw new TarnException(
                             ErrorCode.OBJECT_IN_USE, type.describe() + " is being altered by another transaction")
                     .withHint("Retry after that transaction ends.");
@@ -427,8 +427,8 @@ public final class IndexBuilds implements AutoCloseable {
     private static final class RegistrationOwner extends LockOwner {
         private final Registration registration;
 
-        RegistrationOwner(long id, Registration registration) {
-            super(id);
+        RegistrationOwner(long id, long startNanos, Registration registration) {
+            super(id, startNanos);
             this.registration = registration;
         }
 

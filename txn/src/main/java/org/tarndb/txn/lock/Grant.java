@@ -3,13 +3,13 @@ package org.tarndb.txn.lock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock held by one owner on one key. It is a node in two linked lists: the key's holders, guarded by the stripe like
- * the mode, and the owner's locks, confined as described in {@link LockOwner}.
+ * A lock held by one owner on one key in one mode. It is a node in two linked lists: the key's holders, guarded by
+ * the stripe, and the owner's locks, confined as described in {@link LockOwner}.
  */
 final class Grant {
     private final LockOwner owner;
     private final LockEntry entry;
-    private LockMode mode;
+    private final LockMode mode;
 
     /** The next holder of the same key. Managed by {@link LockEntry}. */
     @Nullable
@@ -36,8 +36,8 @@ final class Grant {
         return mode;
     }
 
-    void upgrade(LockMode stronger) {
-        mode = stronger;
+    boolean blocks(LockOwner requester, LockMode requested) {
+        return owner.group() != requester.group() && !mode.isCompatibleWith(requested);
     }
 
     @Nullable

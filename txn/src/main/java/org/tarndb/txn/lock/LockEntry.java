@@ -6,12 +6,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
-/** The holders and the wait queue of one key. Guarded by its stripe. */
+/** The holders and the wait queue of one key. An owner can hold the key in several modes. Guarded by its stripe. */
 final class LockEntry {
     private final LockKey key;
     private @Nullable Grant holders;
 
-    /** Waiting requests: an upgrade first, then the others in arrival order. Allocated lazily. */
+    /** Waiting requests: upgrades first, then the others in arrival order. Allocated lazily. */
     private @Nullable List<LockRequest> queue;
 
     LockEntry(LockKey key) {
@@ -22,24 +22,37 @@ final class LockEntry {
         return key;
     }
 
-    @Nullable
-    Grant holder(LockOwner owner) {
+    boolean isHeld(LockOwner owner, LockMode mode) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
-            if (grant.owner() == owner) {
-                return grant;
+            if (grant.owner() == owner && grant.mode().covers(mode)) {
+                return true;
             }
         }
-        return null;
+        return false;
     }
 
     boolean isUnused() {
         return holders == null && queue().isEmpty();
     }
 
-    /** Returns whether the mode can be granted now. An upgrade bypasses the queue. */
+    /** Returns whether the mode can be granted to a new request. */
     boolean canGrant(LockOwner owner, LockMode mode) {
-        return isCompatibleWithHolders(owner, mode)
-                && (isCompatibleWithQueue(mode, queue().size()) || isUpgrade(owner));
+        return canGrant(owner, mode, queue().size());
+    }
+
+    /** An upgrade bypasses the queue, which may be waiting for the lock that its owner already holds. */
+    private boolean canGrant(LockOwner owner, LockMode mode, int position) {
+        for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
+            if (grant.blocks(owner, mode)) {
+                return false;
+            }
+        }
+        for (int i = 0; i < position; i++) {
+            if (queue().get(i).blocks(mode)) {
+                return isUpgrade(owner);
+            }
+        }
+        return true;
     }
 
     /** Returns whether the owner's group already holds the key. */
@@ -52,11 +65,7 @@ final class LockEntry {
         return false;
     }
 
-    void addHolder(LockOwner owner, LockMode mode) {
-        addHolder(new Grant(owner, this, mode));
-    }
-
-    private void addHolder(Grant grant) {
+    void addHolder(Grant grant) {
         grant.nextHolder = holders;
         holders = grant;
         grant.owner().push(grant);
@@ -78,12 +87,19 @@ final class LockEntry {
         released.nextHolder = null;
     }
 
-    /** Queues a request that cannot be granted now. At most one upgrade waits, because two would deadlock. */
+    /** Queues a request that cannot be granted now. */
     void enqueue(LockRequest request) {
         if (queue == null) {
             queue = new ArrayList<>();
         }
-        queue.add(isUpgrade(request.owner()) ? 0 : queue.size(), request);
+        int position = 0;
+        boolean upgrade = isUpgrade(request.owner());
+        while (upgrade
+                && position < queue.size()
+                && isUpgrade(queue.get(position).owner())) {
+            position++;
+        }
+        queue.add(upgrade ? position : queue.size(), request);
     }
 
     /** Removes a request and returns whether it was queued. */
@@ -91,52 +107,54 @@ final class LockEntry {
         return queue != null && queue.remove(request);
     }
 
-    /** Grants all unblocked requests and returns the number of new holders, excluding upgrades. */
+    /** Grants all unblocked requests and returns their number. */
     int grantWaiters() {
-        int newHolders = 0;
+        int granted = 0;
         for (int i = 0; i < queue().size(); ) {
             LockRequest request = queue().get(i);
-            if (isCompatibleWithHolders(request.owner(), request.mode()) && isCompatibleWithQueue(request.mode(), i)) {
+            if (canGrant(request.owner(), request.mode(), i)) {
                 queue().remove(i);
-                newHolders += grant(request);
-            } else if (request.mode() == LockMode.EXCLUSIVE) {
-                break; // An exclusive request blocks all later requests.
+                addHolder(request.pendingGrant());
+                request.grant();
+                granted++;
             } else {
                 i++;
             }
         }
-        return newHolders;
+        return granted;
     }
 
-    private int grant(LockRequest request) {
-        Grant held = holder(request.owner());
-        if (held == null) {
-            addHolder(request.pendingGrant());
-        } else {
-            held.upgrade(request.mode());
+    /** Returns the oldest holder that blocks a request, or null if there is none. */
+    @Nullable
+    LockOwner oldestBlocker(LockRequest request) {
+        LockOwner oldest = null;
+        for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
+            if (grant.blocks(request.owner(), request.mode())
+                    && (oldest == null || grant.owner().startNanos() - oldest.startNanos() <= 0)) {
+                oldest = grant.owner();
+            }
         }
-        request.grant();
-        return held == null ? 1 : 0;
+        return oldest;
     }
 
     /**
      * Visits the owners that block a request: conflicting holders, then conflicting earlier requests, nearest first.
-     * Stops at an exclusive request, which itself waits for all requests before it.
+     *
+     * @param lastingOnly whether to omit requests that will yield, and therefore cannot cause a deadlock
      */
-    void forEachBlocker(LockRequest request, Consumer<LockOwner> action) {
+    void forEachBlocker(LockRequest request, boolean lastingOnly, Consumer<LockOwner> action) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
-            if (grant.owner().group() != request.owner().group()
-                    && !grant.mode().isCompatibleWith(request.mode())) {
+            if (grant.blocks(request.owner(), request.mode())) {
                 action.accept(grant.owner());
             }
         }
-        for (int i = queue().indexOf(request) - 1; i >= 0; i--) {
+        for (int i = isUpgrade(request.owner()) ? -1 : queue().indexOf(request) - 1; i >= 0; i--) {
             LockRequest ahead = queue().get(i);
-            if (!ahead.mode().isCompatibleWith(request.mode())) {
+            if (ahead.blocks(request.mode()) && !(lastingOnly && ahead.canYield())) {
                 action.accept(ahead.owner());
-            }
-            if (ahead.mode() == LockMode.EXCLUSIVE) {
-                break;
+                if (ahead.mode().covers(request.mode()) && !isUpgrade(ahead.owner())) {
+                    break; // That request waits for the remaining blockers itself.
+                }
             }
         }
     }
@@ -147,30 +165,17 @@ final class LockEntry {
         }
         for (LockRequest request : queue()) {
             List<LockOwner> blockers = new ArrayList<>();
-            forEachBlocker(request, blockers::add);
-            infos.add(new LockInfo(key, request.owner(), request.mode(), false, blockers));
+            forEachBlocker(request, false, blockers::add);
+            infos.add(new LockInfo(
+                    key,
+                    request.owner(),
+                    request.mode(),
+                    false,
+                    blockers.stream().distinct().toList()));
         }
     }
 
     private List<LockRequest> queue() {
         return queue == null ? List.of() : queue;
-    }
-
-    private boolean isCompatibleWithHolders(LockOwner owner, LockMode mode) {
-        for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
-            if (grant.owner().group() != owner.group() && !grant.mode().isCompatibleWith(mode)) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private boolean isCompatibleWithQueue(LockMode mode, int end) {
-        for (int i = 0; i < end; i++) {
-            if (!queue().get(i).mode().isCompatibleWith(mode)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

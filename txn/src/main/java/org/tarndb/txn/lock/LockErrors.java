@@ -42,8 +42,8 @@ final class LockErrors {
 
     TarnException timeout(LockKey key, LockMode mode, long timeoutNanos, List<LockOwner> blockers) {
         return new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
-                .withDetail("Waited " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms for " + name(mode)
-                        + " lock on " + describer.apply(key) + ", blocked by " + describe(blockers) + ".")
+                .withDetail("Waited " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms for a lock in mode " + mode
+                        + " on " + describer.apply(key) + ", blocked by " + describe(blockers) + ".")
                 .withHint("Retry the transaction or increase lock_timeout.");
     }
 
@@ -68,13 +68,5 @@ final class LockErrors {
                 .collect(Collectors.joining(", "));
         long unnamed = blockers.stream().distinct().count() - MAX_LISTED_BLOCKERS;
         return unnamed > 0 ? named + " and " + unnamed + " more" : named;
-    }
-
-    private static String name(LockMode mode) {
-        return switch (mode) {
-            case SHARED -> "a shared";
-            case INTENTION_EXCLUSIVE -> "an intention exclusive";
-            case EXCLUSIVE -> "an exclusive";
-        };
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class LockKey {
     /** The kind of object, which determines the meaning of the object ID and the key bytes. */
     public enum Kind {
-        /** A whole table, identified by table ID. */
+        /** A whole table, or a view, sequence or type, identified by its ID. */
         TABLE,
         /** A row, which need not exist, identified by table ID and row key. */
         ROW,
@@ -19,11 +19,6 @@ public final class LockKey {
         UNIQUE_KEY,
         /** A catalog name, which need not exist, identified by namespace and UTF-8 name. */
         NAME,
-        /**
-         * A primary key value as the target of foreign keys. It is separate from the row lock, so that inserting a
-         * referencing row does not conflict with updating non-key columns of the referenced row.
-         */
-        PRIMARY_KEY,
         /** An application-defined key, identified by its text. */
         ADVISORY
     }
@@ -73,11 +68,6 @@ public final class LockKey {
         return new LockKey(Kind.UNIQUE_KEY, indexId, indexColumns);
     }
 
-    /** Returns the key for a referenced primary key value. The array is not copied and must not be modified. */
-    public static LockKey primaryKey(long tableId, byte[] primaryKey) {
-        return new LockKey(Kind.PRIMARY_KEY, tableId, primaryKey);
-    }
-
     /** Returns the key for a name. Equal names in different namespaces do not conflict. */
     public static LockKey name(long namespace, String name) {
         return new LockKey(Kind.NAME, namespace, name.getBytes(StandardCharsets.UTF_8));
@@ -124,7 +114,6 @@ public final class LockKey {
             case TABLE -> "table " + objectId;
             case ROW -> "row " + HexFormat.of().formatHex(key) + " of table " + objectId;
             case UNIQUE_KEY -> "key " + HexFormat.of().formatHex(key) + " of index " + objectId;
-            case PRIMARY_KEY -> "primary key " + HexFormat.of().formatHex(key) + " of table " + objectId;
             case ADVISORY -> "advisory key " + new String(key, StandardCharsets.UTF_8);
             case NAME -> "name " + new String(key, StandardCharsets.UTF_8);
         };

@@ -1,26 +1,59 @@
 package org.tarndb.txn.lock;
 
-/** The mode in which a lock is held or requested. */
+/**
+ * The mode in which a lock is held or requested. The modes and their conflicts are PostgreSQL's (manual, section 13.3).
+ * Each constant lists its row of the conflict table. Row modes apply only to rows, and table modes to everything else.
+ */
+@SuppressWarnings("EnumOrdinal") // The ordinal is the mode's column in the conflict table.
 public enum LockMode {
-    /** Prevents modification of the object. Compatible only with itself. */
-    SHARED,
-    /** Held on a table by a transaction that locks individual rows. Compatible only with itself. */
-    INTENTION_EXCLUSIVE,
-    /** Conflicts with every mode. */
-    EXCLUSIVE;
+    ACCESS_SHARE(".......X"),
+    ROW_SHARE("......XX"),
+    ROW_EXCLUSIVE("....XXXX"),
+    SHARE_UPDATE_EXCLUSIVE("...XXXXX"),
+    SHARE("..XX.XXX"),
+    SHARE_ROW_EXCLUSIVE("..XXXXXX"),
+    EXCLUSIVE(".XXXXXXX"),
+    ACCESS_EXCLUSIVE("XXXXXXXX"),
+
+    /** Held briefly by a uniqueness check, which waits for the writers of a row but not for locking queries. */
+    KEY_CHECK("........" + ".....XX"),
+    FOR_KEY_SHARE("........" + "....X.X"),
+    FOR_SHARE("........" + "...XXXX"),
+    FOR_NO_KEY_UPDATE("........" + "..XXXXX"),
+    FOR_UPDATE("........" + ".XXXXXX"),
+    /** Held for an insert, or an update that changes no key. Otherwise equal to FOR NO KEY UPDATE. */
+    WRITE("........" + "X.XXXXX"),
+    /** Held for a deletion, or an update that changes a key. Otherwise equal to FOR UPDATE. */
+    KEY_WRITE("........" + "XXXXXXX");
+
+    private final int conflicts;
+
+    LockMode(String row) {
+        int bits = 0;
+        for (int column = 0; column < row.length(); column++) {
+            bits |= row.charAt(column) == 'X' ? 1 << column : 0;
+        }
+        this.conflicts = bits;
+    }
 
     /** Returns whether two owners may hold these modes on the same object. */
     public boolean isCompatibleWith(LockMode other) {
-        return this == other && this != EXCLUSIVE;
+        return (conflicts & (1 << other.ordinal())) == 0;
     }
 
-    /** Returns the weakest mode that covers both modes. */
-    public LockMode combine(LockMode other) {
-        return this == other ? this : EXCLUSIVE;
-    }
-
-    /** Returns whether this mode is at least as strong as the other. */
+    /** Returns whether this mode conflicts with every mode that the other conflicts with. */
     public boolean covers(LockMode other) {
-        return combine(other) == this;
+        return (other.conflicts & ~conflicts) == 0;
+    }
+
+    /** Returns whether a table lock in this mode blocks the table's writers. */
+    public boolean excludesWriters() {
+        return !isCompatibleWith(ROW_EXCLUSIVE);
+    }
+
+    /** Returns the name with spaces, as in SQL. */
+    @Override
+    public String toString() {
+        return name().replace('_', ' ');
     }
 }

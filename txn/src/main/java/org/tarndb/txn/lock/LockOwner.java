@@ -10,13 +10,20 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class LockOwner {
     private final long id;
+    private final long startNanos;
     private @Nullable Grant newest;
     private int heldCount;
     private boolean waiting;
     private LockOwner group = this;
 
-    protected LockOwner(long id) {
+    /** @param startNanos the {@code Clock.nanoTime} at which the owner began its work */
+    protected LockOwner(long id, long startNanos) {
         this.id = id;
+        this.startNanos = startNanos;
+    }
+
+    public final long startNanos() {
+        return startNanos;
     }
 
     public final long id() {

@@ -1,9 +1,20 @@
 package org.tarndb.txn.lock;
 
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 
-/** A queued lock request. */
+/**
+ * A queued lock request. Mutable fields are guarded by the entry's stripe.
+ *
+ * <p>A request that would exclude the writers of a table <em>yields</em> to later requests while one of the holders is
+ * old, because that holder may be an idle transaction (rule S2). The age limit grows with the time waited, and with the
+ * duration of the transactions that have passed, so that a stream of overlapping writers cannot starve the request.
+ */
 final class LockRequest {
+    private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long MAX_AGE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final LockOwner owner;
     private final LockEntry entry;
     private final LockMode mode;
@@ -12,10 +23,11 @@ final class LockRequest {
     /** Preallocated so that granting cannot run out of memory. */
     private final Grant pendingGrant;
 
-    /** Guarded by the entry's stripe. */
     private boolean granted;
+    private boolean yielding;
+    private @Nullable LockOwner oldestBlocker;
+    private long ageLimitNanos = MIN_AGE_LIMIT_NANOS;
 
-    /** @param mode the requested mode combined with any mode that the owner already holds */
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
         this.entry = entry;
@@ -42,6 +54,26 @@ final class LockRequest {
     /** Returns the signal that is set when the request is granted or canceled. */
     Signal signal() {
         return signal;
+    }
+
+    /** Returns whether a later request must wait for this one. */
+    boolean blocks(LockMode later) {
+        return !yielding && !mode.isCompatibleWith(later);
+    }
+
+    boolean canYield() {
+        return entry.key().kind() == LockKey.Kind.TABLE && mode.excludesWriters();
+    }
+
+    /** Decides whether to yield, from the age of the holders and the time waited. */
+    void updateYielding(long startNanos, long nowNanos) {
+        LockOwner oldest = entry.oldestBlocker(this);
+        if (oldestBlocker != null && oldestBlocker != oldest && oldestBlocker.startNanos() - startNanos > 0) {
+            ageLimitNanos = Math.max(ageLimitNanos, 2 * (nowNanos - oldestBlocker.startNanos()));
+        }
+        oldestBlocker = oldest;
+        ageLimitNanos = Math.max(ageLimitNanos, Math.min((nowNanos - startNanos) / 4, MAX_AGE_LIMIT_NANOS));
+        yielding = oldest != null && nowNanos - oldest.startNanos() >= ageLimitNanos;
     }
 
     boolean isGranted() {

@@ -23,26 +23,13 @@ final class LockStripe {
         if (entry == null) {
             entry = new LockEntry(key);
             entries.put(key, entry);
-            entry.addHolder(owner, mode);
-            heldCount++;
+        } else if (entry.isHeld(owner, mode)) {
             return true;
+        } else if (!entry.canGrant(owner, mode)) {
+            return false;
         }
-        Grant held = entry.holder(owner);
-        if (held == null) {
-            if (!entry.canGrant(owner, mode)) {
-                return false;
-            }
-            entry.addHolder(owner, mode);
-            heldCount++;
-            return true;
-        }
-        LockMode combined = held.mode().combine(mode);
-        if (combined != held.mode()) {
-            if (!entry.canGrant(owner, combined)) {
-                return false;
-            }
-            held.upgrade(combined);
-        }
+        entry.addHolder(new Grant(owner, entry, mode));
+        heldCount++;
         return true;
     }
 
@@ -55,9 +42,7 @@ final class LockStripe {
         if (entry == null) {
             throw TarnException.internal("lock on " + key + " is unavailable but has no holder");
         }
-        Grant held = entry.holder(owner);
-        LockMode combined = held == null ? mode : held.mode().combine(mode);
-        LockRequest request = new LockRequest(owner, entry, combined);
+        LockRequest request = new LockRequest(owner, entry, mode);
         entry.enqueue(request);
         return request;
     }
@@ -79,7 +64,7 @@ final class LockStripe {
     /** Dequeues a request and returns its blockers, or returns an empty list if it was already granted. */
     synchronized List<LockOwner> withdraw(LockRequest request) {
         try {
-            List<LockOwner> blockers = blockersOf(request);
+            List<LockOwner> blockers = blockersOf(request, false);
             if (blockers.isEmpty() && !request.isGranted()) {
                 throw TarnException.internal("request for " + request.entry().key() + " is waiting but has no blocker");
             }
@@ -96,20 +81,27 @@ final class LockStripe {
         }
     }
 
-    /** Returns the owners that block a request, or an empty list if it was granted. */
-    synchronized List<LockOwner> blockersOf(LockRequest request) {
+    /** Lets a waiting request start or stop yielding, and grants the requests that can then pass it. */
+    synchronized void updateYielding(LockRequest request, long startNanos, long nowNanos) {
+        if (!request.isGranted()) {
+            request.updateYielding(startNanos, nowNanos);
+            grantWaiters(request.entry());
+        }
+    }
+
+    /** Returns the blockers of a request, as {@link LockEntry#forEachBlocker} does, or none if it was granted. */
+    synchronized List<LockOwner> blockersOf(LockRequest request, boolean lastingOnly) {
         if (request.isGranted()) {
             return List.of();
         }
         List<LockOwner> blockers = new ArrayList<>();
-        request.entry().forEachBlocker(request, blockers::add);
+        request.entry().forEachBlocker(request, lastingOnly, blockers::add);
         return blockers;
     }
 
     synchronized boolean holds(LockOwner owner, LockKey key, LockMode mode) {
         LockEntry entry = entries.get(key);
-        Grant held = entry == null ? null : entry.holder(owner);
-        return held != null && held.mode().covers(mode);
+        return entry != null && entry.isHeld(owner, mode);
     }
 
     synchronized int heldCount() {

@@ -3,6 +3,7 @@ package org.tarndb.txn.lock;
 import com.google.errorprone.annotations.ThreadSafe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -23,6 +24,7 @@ import org.tarndb.storage.metrics.Metrics;
 @ThreadSafe
 public final class LockTable {
     private static final int STRIPE_BITS = 6;
+    private static final long YIELD_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Clock clock;
     private final Waits waits;
@@ -123,7 +125,7 @@ public final class LockTable {
         }
     }
 
-    /** Returns the number of granted locks, counting each holder separately. */
+    /** Returns the number of granted locks, counting each holder and mode separately. */
     public long heldCount() {
         return Stream.of(stripes).mapToLong(LockStripe::heldCount).sum();
     }
@@ -174,7 +176,7 @@ public final class LockTable {
         List<LockOwner> blockers = List.of();
         try (Cancellation.Registration registration =
                 cancellation.onCancel(wait.request().signal()::set)) {
-            waits.await(wait.request().signal(), deadlineNanos);
+            await(wait, startNanos, deadlineNanos);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             interrupt = e;
@@ -191,6 +193,19 @@ public final class LockTable {
         }
         cancellation.throwIfCancelled();
         throw errors.timeout(key, mode, timeoutNanos, blockers);
+    }
+
+    private void await(WaitGraph.Wait wait, long startNanos, long deadlineNanos) throws InterruptedException {
+        LockRequest request = wait.request();
+        while (request.canYield()) {
+            long nowNanos = clock.nanoTime();
+            wait.stripe().updateYielding(request, startNanos, nowNanos);
+            if ((deadlineNanos != Waits.NO_DEADLINE && deadlineNanos - nowNanos <= YIELD_POLL_NANOS)
+                    || waits.await(request.signal(), nowNanos + YIELD_POLL_NANOS)) {
+                break;
+            }
+        }
+        waits.await(request.signal(), deadlineNanos);
     }
 
     private WaitGraph.@Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode) {

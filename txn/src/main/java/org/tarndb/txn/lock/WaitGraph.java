@@ -85,7 +85,7 @@ final class WaitGraph {
         Map<Wait, Wait> reachedFrom = new HashMap<>();
         Queue<Wait> frontier = new ArrayDeque<>(List.of(start));
         for (Wait wait; (wait = frontier.poll()) != null; ) {
-            for (LockOwner blocker : wait.stripe().blockersOf(wait.request())) {
+            for (LockOwner blocker : wait.stripe().blockersOf(wait.request(), true)) {
                 if (blocker.group() == start.request().owner().group()) {
                     return pathTo(wait, reachedFrom);
                 }

@@ -91,11 +91,11 @@ public final class AccessEditor {
     public void update(ObjectAddress address, UnaryOperator<Acl> change) {
         if (address.kind() == ObjectKind.SCHEMA) {
             // Schemas have no IDs, so the name must keep its meaning.
-            lock(CatalogLocks.ofSchema(address.name()), LockMode.SHARED);
+            lock(CatalogLocks.ofSchema(address.name()), LockMode.SHARE);
         }
         lock(CatalogLocks.ofAcl(address), LockMode.EXCLUSIVE);
         Acl changed = change.apply(latest().acl(address));
-        changed.users().stream().filter(id -> id != UserDef.BUILT_IN.id()).forEach(id -> lockUser(id, LockMode.SHARED));
+        changed.users().stream().filter(id -> id != UserDef.BUILT_IN.id()).forEach(id -> lockUser(id, LockMode.SHARE));
         statement.changeCatalog(new CatalogChange.SetAcl(address, changed));
     }
 }

@@ -20,26 +20,21 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
-import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.VersionReadView;
 
 /**
  * The implementation of ALTER TABLE.
  *
- * <p>The definition lock serializes alterations, which keeps column ordinals stable. An intention lock prevents DROP
- * TABLE and blocking index builds but admits writers, whose rows remain valid under their older row schema. Actions
- * that scan or rewrite rows lock the table exclusively and wait for prepared commits.
+ * <p>Every action excludes the table's writers. Actions that scan or rewrite rows also wait for prepared commits.
  */
 final class AlterTableExecutor {
     private final TransactionState transaction;
@@ -53,8 +48,8 @@ final class AlterTableExecutor {
     }
 
     TableDef alter(TableDef planned, TableAlteration alteration) {
-        schema.lockDefinition(planned.id());
-        TableDef table = statement.requireUnaltered(planned);
+        schema.lock(planned);
+        TableDef table = statement.currentTable(planned);
         if (alteration instanceof TableAlteration.AddColumn add) {
             addColumn(table, add);
         } else if (alteration instanceof TableAlteration.DropColumn drop) {
@@ -74,7 +69,7 @@ final class AlterTableExecutor {
     private void addColumn(TableDef table, TableAlteration.AddColumn add) {
         ColumnDef column = add.column();
         if (!column.nullable() && add.missingValue() == null) {
-            lockRows(table).requireEmpty(column);
+            allRows(table).requireEmpty(column);
         }
         schema.changeTable(
                 table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
@@ -124,7 +119,7 @@ final class AlterTableExecutor {
                     "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
         }
         if (before.nullable() && !column.nullable()) {
-            lockRows(table).requireNotNull(ordinal);
+            allRows(table).requireNotNull(ordinal);
         }
         if (!before.name().equals(column.name())) {
             requireNoNewIndex(table, ordinal, changed.shapes());
@@ -165,7 +160,7 @@ final class AlterTableExecutor {
 
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, column);
-        TableRewriter rows = lockRows(table);
+        TableRewriter rows = allRows(table);
         Catalog original = statement.catalog();
         Set<ForeignKeyReference> keys = foreignKeysOn(statement.currentTable(table), ordinal);
         keys.forEach(this::suspend);
@@ -230,7 +225,7 @@ final class AlterTableExecutor {
             schema.reserveName(new TableName(table.name().schema(), changed.name()));
             schema.reserveConstraintName(table, changed.name());
         }
-        TableRewriter rows = lockRows(table);
+        TableRewriter rows = allRows(table);
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         for (int ordinal : changed.columns()) {
             rows.requireNotNull(ordinal);
@@ -243,24 +238,14 @@ final class AlterTableExecutor {
                 (row, key) -> table.layout().decode(row));
     }
 
-    /** Locks the table exclusively, waits for prepared commits, and returns access to all rows. */
-    private TableRewriter lockRows(TableDef table) {
-        statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
+    /** Waits for prepared commits and returns access to all rows of the locked table. */
+    private TableRewriter allRows(TableDef table) {
         statement.awaitDecided(statement.tip());
         DatabaseVersion tip = statement.tip();
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED
-                && rowsOf(statement.readVersion(), table) != rowsOf(tip, table)) {
-            throw new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                    .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
-                    .withHint("Retry the transaction.");
+        if (statement.isStale(table, tip)) {
+            throw VersionReadView.staleTableError(table);
         }
         transaction.advanceReadVersion(tip);
         return new TableRewriter(statement, tip, table);
-    }
-
-    private static SortedStore rowsOf(DatabaseVersion version, TableDef table) {
-        TableVersion found = version.table(table.id());
-        return found == null ? SortedStore.empty() : found.rows();
     }
 }

@@ -38,7 +38,7 @@ final class PublicationEditor {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
         }
         for (TableDef table : spec.tables()) {
-            statement.lock(CatalogLocks.ofName(table.name()), LockMode.SHARED);
+            statement.lock(CatalogLocks.ofName(table.name()), LockMode.SHARE);
             statement.currentTable(table); // Fails if the table was dropped during the wait.
         }
         statement.changeCatalog(new CatalogChange.SetPublication(new PublicationDef(

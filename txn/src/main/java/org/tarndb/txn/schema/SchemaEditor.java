@@ -63,9 +63,9 @@ import org.tarndb.txn.view.VersionReadView;
  * The DDL operations of a running statement. Valid only during that statement. Not thread-safe.
  *
  * <p>Changes are private to the transaction until it commits. Each operation locks the names that it creates or
- * removes, so DDL on unrelated objects does not conflict. An operation that blocks writers holds an exclusive table
- * lock until the transaction ends; every writer has then either prepared already or will see the new definition.
- * Readers never wait.
+ * removes, so DDL on unrelated objects does not conflict. A change to a table's name, columns or constraints first
+ * excludes its writers until the transaction ends (rule S1). Every writer has then either prepared already or will see
+ * the new definition. Readers never wait.
  *
  * <p>Besides the errors listed, any operation can fail with LOCK_TIMEOUT, DEADLOCK_DETECTED or SCHEMA_CHANGED.
  */
@@ -159,6 +159,7 @@ public final class SchemaEditor {
                 .options(transaction.context().stores.withDefaultEngine(spec.options()))
                 .build();
         reserveKeyNames(table, name.schema());
+        statement.lock(LockKey.table(tableId), LockMode.ACCESS_EXCLUSIVE);
         statement.changeCatalog(new CatalogChange.CreateTable(table));
         return table;
     }
@@ -192,7 +193,7 @@ public final class SchemaEditor {
 
     /** Locks a name, waiting for any transaction that creates or drops it, and returns whether it is free. */
     public boolean tryReserveName(TableName name) {
-        statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARED);
+        statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARE);
         statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
         return !statement.catalog(candidate -> !candidate.isNameInUse(name)).isNameInUse(name);
@@ -253,18 +254,26 @@ public final class SchemaEditor {
         statement.changeCatalog(new CatalogChange.SetComment(address, text));
     }
 
+    /** Locks an object to alter or drop it, blocking the writers of a table and the users of a sequence. */
+    public void lock(SchemaObject object) {
+        lock(object, LockMode.ACCESS_EXCLUSIVE);
+    }
+
     /**
-     * Locks an object's definition without blocking readers or writers. If the object has been changed or dropped since
-     * the caller looked it up, a READ COMMITTED statement restarts and any other fails with SCHEMA_CHANGED.
+     * Locks an object. If it has been changed or dropped since the caller looked it up, a READ COMMITTED statement
+     * restarts and any other fails with SCHEMA_CHANGED.
      *
-     * @param mode EXCLUSIVE to alter or drop the object, or SHARED to add a dependency on it
+     * @param mode ACCESS_SHARE to add a dependency on the object, or SHARE_UPDATE_EXCLUSIVE for a change that does not
+     *     affect writers, such as a comment
      */
     public void lock(SchemaObject object, LockMode mode) {
-        statement.lock(CatalogLocks.ofDefinition(object.id()), mode);
-        SchemaObject current = statement.catalog().object(object.id());
-        if (object instanceof TableDef table && current != null) {
+        statement.lock(LockKey.table(object.id()), mode);
+        if (object instanceof TableDef table) {
             statement.requireUnaltered(table);
-        } else if (!object.equals(current)) {
+            if (mode == LockMode.ACCESS_EXCLUSIVE) {
+                statement.includeNewestRows(table);
+            }
+        } else if (!object.equals(statement.catalog().object(object.id()))) {
             throw statement.concurrentAlteration(object);
         }
         transaction.advanceReadVersion(statement.tip());
@@ -284,7 +293,8 @@ public final class SchemaEditor {
     public void dropTables(List<TableDef> tables, boolean cascade) {
         Set<Long> ids = new HashSet<>();
         for (TableDef table : tables) {
-            lockToDrop(table);
+            lock(table);
+            statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
             ids.add(table.id());
         }
         for (TableDef table : tables) {
@@ -303,14 +313,8 @@ public final class SchemaEditor {
         }
     }
 
-    private void lockToDrop(TableDef table) {
-        statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
-        statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
-        statement.currentTable(table); // Fails if the table was dropped during the wait.
-    }
-
     /**
-     * Alters a table and returns its new definition. Blocks writers only if rows must be scanned or rewritten.
+     * Alters a table, blocking writers, and returns its new definition.
      *
      * @throws TarnException DEPENDENT_OBJECTS, NOT_NULL_VIOLATION, UNIQUE_VIOLATION, DUPLICATE_TABLE,
      *     INVALID_TABLE_DEFINITION, LIMIT_EXCEEDED, a conversion error, or OBJECT_IN_USE if a rewrite conflicts with an
@@ -322,7 +326,7 @@ public final class SchemaEditor {
 
     /** Sets the listed table options, blocking writers. A null value resets an option. */
     public void setTableOptions(TableDef table, Map<TableOption, @Nullable String> updates) {
-        statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
+        lock(table);
         SortedMap<String, String> options =
                 new TreeMap<>(statement.currentTable(table).options());
         updates.forEach((option, value) -> {
@@ -354,7 +358,7 @@ public final class SchemaEditor {
     /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */
     public IndexDef createIndex(TableDef planned, IndexSpec spec) {
         TableName name = new TableName(planned.name().schema(), spec.name());
-        lockExclusively(planned);
+        lockToScan(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.requireUnaltered(planned);
         IndexDef index = newIndex(table.id(), spec);
@@ -398,7 +402,7 @@ public final class SchemaEditor {
      *     OBJECT_NOT_IN_STATE if the index is being built
      */
     public void reindex(TableDef planned, String name) {
-        lockExclusively(planned);
+        lockToScan(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.currentTable(planned);
         IndexDef index = table.indexes().stream()
@@ -422,9 +426,7 @@ public final class SchemaEditor {
      *     belongs to a foreign key
      */
     public void renameIndex(TableName name, String newName) {
-        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
-        lockDefinition(requireIndex(name).tableId());
-        IndexDef index = requireIndex(name);
+        IndexDef index = lockIndex(name, LockMode.SHARE_UPDATE_EXCLUSIVE);
         if (index.isOwnedByForeignKey()) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
@@ -456,11 +458,7 @@ public final class SchemaEditor {
 
     /** Drops an index and, with {@code cascade}, the foreign keys that reference it. */
     public void dropIndex(TableName name, boolean cascade) {
-        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
-        IndexDef index = requireIndex(name);
-        // Prevent the table, and with it the index, from being dropped concurrently.
-        statement.lockForWriting(index.tableId());
-        index = requireIndex(name);
+        IndexDef index = lockIndex(name, LockMode.ROW_EXCLUSIVE);
         if (index.constraint()) {
             throw new TarnException(
                             ErrorCode.DEPENDENT_OBJECTS,
@@ -516,11 +514,27 @@ public final class SchemaEditor {
             throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
                     .withHint("Wait for the build to finish, or cancel it.");
         }
-        statement.lock(LockKey.table(key.referencedTableId()), LockMode.EXCLUSIVE);
-        lockExclusively(reference.table());
+        statement.lock(LockKey.table(key.referencedTableId()), LockMode.SHARE_ROW_EXCLUSIVE);
+        lockToScan(reference.table());
         if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
             throw statement.concurrentAlteration(reference.table());
         }
+    }
+
+    /** Locks the table of an index and then the index's name, in the same order as other DDL. */
+    private IndexDef lockIndex(TableName name, LockMode tableMode) {
+        IndexDef index = statement.catalog().index(name);
+        long lockedTableId;
+        do {
+            lockedTableId = index == null ? 0 : index.tableId();
+            if (index != null) {
+                statement.lock(LockKey.table(lockedTableId), tableMode);
+            }
+            statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+            index = requireIndex(name);
+        } while (index.tableId() != lockedTableId);
+        transaction.advanceReadVersion(statement.tip());
+        return index;
     }
 
     private IndexDef requireIndex(TableName name) {
@@ -534,7 +548,7 @@ public final class SchemaEditor {
 
     /** Adds and validates a CHECK constraint, blocking writers. Throws CHECK_VIOLATION or DUPLICATE_OBJECT. */
     public void addCheck(TableDef planned, CheckDef check) {
-        lockExclusively(planned);
+        lockToScan(planned);
         TableDef table = statement.currentTable(planned);
         reserveConstraintName(table, check.name());
         statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check));
@@ -555,6 +569,7 @@ public final class SchemaEditor {
 
     /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
     public void addUnique(TableDef planned, IndexSpec spec) {
+        lockToScan(planned);
         reserveName(new TableName(planned.name().schema(), spec.name()));
         reserveConstraintName(planned, spec.name());
         createIndex(planned, spec);
@@ -568,13 +583,13 @@ public final class SchemaEditor {
      *     INVALID_FOREIGN_KEY
      */
     public void addForeignKey(TableDef planned, ForeignKeySpec spec) {
-        lockExclusively(planned);
+        lockToScan(planned);
         TableDef table = statement.currentTable(planned);
         reserveConstraintName(table, spec.name());
         ReferencedKey referenced = ReferencedKey.find(statement.catalog(), table, spec);
         if (referenced.table().id() != table.id()) {
-            lockExclusively(referenced.table());
-            statement.currentTable(referenced.table()); // Fails if the table was dropped during the wait.
+            lockToScan(referenced.table());
+            statement.requireUnaltered(referenced.table());
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
         long supportingIndex = supportingIndex(table, spec.name(), referenced.columns());
@@ -605,9 +620,9 @@ public final class SchemaEditor {
                 : createIndex(table, SupportingIndex.spec(name, columns)).id();
     }
 
-    /** Renames a constraint and its index without blocking writers. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
+    /** Renames a constraint and its index. Throws UNDEFINED_OBJECT or DUPLICATE_OBJECT. */
     public void renameConstraint(TableDef planned, String name, String newName) {
-        lockDefinition(planned.id());
+        lockTable(planned);
         TableDef table = statement.currentTable(planned);
         TableName qualified = new TableName(table.name().schema(), name);
         IndexDef index = indexOf(table, name);
@@ -649,7 +664,7 @@ public final class SchemaEditor {
      * @param cascade whether to drop dependent foreign keys instead of failing with DEPENDENT_OBJECTS
      */
     public void dropConstraint(TableDef planned, String name, boolean cascade) {
-        statement.lock(LockKey.table(planned.id()), LockMode.EXCLUSIVE);
+        lockTable(planned);
         TableDef table = statement.currentTable(planned);
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.name().equals(name)) {
@@ -688,7 +703,7 @@ public final class SchemaEditor {
     }
 
     private void dropReference(ForeignKeyReference reference) {
-        statement.lock(LockKey.table(reference.table().id()), LockMode.EXCLUSIVE);
+        lockTable(reference.table());
         TableDef table = statement.currentTable(reference.table());
         if (table.foreignKey(reference.key().id()) != null) {
             dropForeignKey(table, reference.key());
@@ -727,7 +742,8 @@ public final class SchemaEditor {
      * @throws TarnException FEATURE_NOT_SUPPORTED if another table references one of the tables
      */
     public void truncate(List<TableDef> tables) {
-        tables.forEach(this::lockExclusively);
+        tables.forEach(this::lockTable);
+        tables.forEach(this::lockToScan);
         transaction.beforeRowChange();
         for (TableDef table : tables) {
             statement.requireUnaltered(table);
@@ -754,18 +770,17 @@ public final class SchemaEditor {
     }
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */
-    private void lockExclusively(TableDef table) {
-        statement.lock(LockKey.table(table.id()), LockMode.EXCLUSIVE);
+    private void lockToScan(TableDef table) {
+        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
         DatabaseVersion tip = statement.tip();
         if (tip.table(table.id()) != null) {
             statement.awaitDecided(tip);
         }
     }
 
-    /** Excludes other DDL on the table but not writers. Later statements will read the definition locked here. */
-    void lockDefinition(long tableId) {
-        statement.lock(CatalogLocks.ofDefinition(tableId), LockMode.EXCLUSIVE);
-        statement.lockForWriting(tableId);
+    /** Blocks writers and foreign key checks. Unlike {@link #lock}, it accepts a table that has been altered. */
+    private void lockTable(TableDef table) {
+        statement.lock(LockKey.table(table.id()), LockMode.ACCESS_EXCLUSIVE);
         transaction.advanceReadVersion(statement.tip());
     }
 

@@ -7,6 +7,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 
 /**
  * A transaction's decisions to lock a table instead of more keys. The key locks that it already holds are kept, because
@@ -19,11 +20,22 @@ final class LockEscalation {
     private static final class TableState {
         private int requests;
         private @Nullable LockMode held;
+        /** The number of locks that the transaction held after it had escalated. */
+        private int lockCount;
     }
 
     private final Map<Long, TableState> tables = new HashMap<>();
 
-    /** Returns whether a lock on the table is known to make key locks of a mode unnecessary. */
+    /** Returns the table lock that blocks every transaction whose locks could conflict with a key lock. */
+    static LockMode tableMode(LockMode keyMode) {
+        return switch (keyMode) {
+            case FOR_UPDATE, KEY_WRITE -> LockMode.EXCLUSIVE; // Also blocks foreign key checks.
+            case FOR_NO_KEY_UPDATE, WRITE, EXCLUSIVE -> LockMode.SHARE_ROW_EXCLUSIVE;
+            default -> LockMode.SHARE;
+        };
+    }
+
+    /** Returns whether a lock on the table is known to be held in a mode. */
     boolean covers(TableDef table, LockMode mode) {
         TableState state = tables.isEmpty() ? null : tables.get(table.id());
         return state != null && state.held != null && state.held.covers(mode);
@@ -39,6 +51,7 @@ final class LockEscalation {
             return false;
         }
         state.held = mode;
+        state.lockCount = statement.transaction().owner().heldCount();
         return true;
     }
 
@@ -55,13 +68,13 @@ final class LockEscalation {
             statement.lock(key, mode);
             return true;
         }
-        boolean isPrivate = context.pipeline.tip().table(table.id()) == null;
-        return (isPrivate || (spills && context.memory.suggestsEscalation(transaction.lockBytes())))
-                && context.locks.tryAcquire(transaction.owner(), key, mode);
+        return spills
+                && context.memory.suggestsEscalation(transaction.lockBytes())
+                && statement.lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
-    /** Forgets the table locks, some of which may have been released. */
-    void reset() {
-        tables.clear();
+    /** Forgets the table locks that may not be among the transaction's first {@code count} locks. */
+    void forgetAfter(int count) {
+        tables.values().removeIf(state -> state.lockCount > count);
     }
 }

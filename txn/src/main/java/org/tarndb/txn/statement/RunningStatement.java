@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Env;
@@ -25,6 +25,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -45,13 +46,16 @@ public final class RunningStatement {
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
     private final Changes changesAtStart;
-    private long[] lockedTables = {};
+    private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
+    /** The definitions that {@link #lockForWriting} has accepted. */
+    private TableDef[] lockedTables = {};
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
         this.cancellation = cancellation;
         this.readVersion = readVersion;
         this.changesAtStart = transaction.changes();
+        this.keyMovesStart = transaction.keyMovesStart();
     }
 
     public TransactionState transaction() {
@@ -93,41 +97,92 @@ public final class RunningStatement {
         return transaction.context().pipeline.tipFor(transaction);
     }
 
-    /** Acquires the intention lock that row changes require. */
-    public void lockForWriting(long tableId) {
-        for (long locked : lockedTables) {
-            if (locked == tableId) {
-                return;
+    /**
+     * Locks a table for row changes and returns its definition in the tip, which may have other indexes (rule S3).
+     *
+     * <p>The first call for a table restarts a READ COMMITTED statement whose read version predates a transaction that
+     * excluded the table's writers. At higher levels, it throws SCHEMA_CHANGED if the definition has changed.
+     */
+    public TableDef lockForWriting(TableDef planned) {
+        for (TableDef locked : lockedTables) {
+            if (locked == planned) {
+                TableDef current = catalog().table(planned.id());
+                // Invariant I9. Only a cursor can outlast its own transaction's DDL.
+                if (current == null || !current.hasSameDefinition(planned)) {
+                    throwIfCancelled();
+                    throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE,
+                            planned.describe() + " was altered while a statement was using it");
+                }
+                return current;
             }
         }
-        lock(LockKey.table(tableId), LockMode.INTENTION_EXCLUSIVE);
+        boolean isCurrent = lockForWriting(planned.id());
+        TableDef current = requireUnaltered(planned); // Invariant I10
+        if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            throw StatementRestart.INSTANCE;
+        }
         lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
-        lockedTables[lockedTables.length - 1] = tableId;
-        requireSequencesNotRestarted(tableId);
+        lockedTables[lockedTables.length - 1] = planned;
+        return current;
     }
 
-    /** Detects TRUNCATE ... RESTART IDENTITY, which invalidates the values drawn before the table was locked. */
-    private void requireSequencesNotRestarted(long tableId) {
-        Catalog newest = transaction.context().pipeline.tip().catalog();
-        if (newest == readVersion.catalog()) {
-            return;
+    /** Locks a table for row changes. Returns false if the read version lacks a commit that excluded its writers. */
+    public boolean lockForWriting(long tableId) {
+        int lockCount = transaction.owner().heldCount();
+        lock(LockKey.table(tableId), LockMode.ROW_EXCLUSIVE);
+        if (transaction.owner().heldCount() == lockCount) {
+            return true;
         }
-        for (SequenceDef sequence : readVersion.catalog().objects(SequenceDef.class)) {
-            if (sequence.owner() != null
-                    && sequence.owner().id() == tableId
-                    && newest.object(sequence.id()) instanceof SequenceDef current
-                    && current.counterId() != sequence.counterId()) {
-                transaction.advanceReadVersion(tip());
-                throw concurrentAlteration(sequence);
-            }
+        long requiredCsn = transaction.context().exclusiveCommits.requiredCsn(tableId, readVersion.csn());
+        if (requiredCsn <= readVersion.csn()) {
+            return true;
         }
+        if (requiredCsn > confirmed().csn()) {
+            transaction.advanceReadVersion(tip());
+        }
+        return false;
     }
 
     /**
-     * Locks a row or a key value, or a whole table instead if the transaction has too many locks.
-     *
-     * @param table the table that every transaction with a conflicting operation has locked for writing
-     * @param mode SHARED or EXCLUSIVE
+     * Ensures that the later statements of a migration miss no row of a table that it has locked exclusively. If the read
+     * snapshot is too old, the transaction's first statement takes a new one. Otherwise, writes that read the table fail.
+     */
+    public void includeNewestRows(TableDef table) {
+        DatabaseVersion tip = tip();
+        transaction.advanceReadVersion(tip);
+        if (isStale(table, tip)) {
+            if (transaction.discardOwnSnapshot()) {
+                awaitConfirmed(tip);
+                throw StatementRestart.INSTANCE;
+            }
+            transaction.addStaleTable(table.id());
+        }
+    }
+
+    /** Returns whether the transaction has a read snapshot in which a table has other rows than in a version. */
+    public boolean isStale(TableDef table, DatabaseVersion version) {
+        return transaction.isolation() != IsolationLevel.READ_COMMITTED
+                && rowsOf(readVersion, table) != rowsOf(version, table);
+    }
+
+    private static SortedStore rowsOf(DatabaseVersion version, TableDef table) {
+        TableVersion found = version.table(table.id());
+        return found == null ? SortedStore.empty() : found.rows();
+    }
+
+    /** Starts following a row through the primary key changes since the read version. */
+    public KeyMoves.Chain keyMoves() {
+        return new KeyMoves.Chain(keyMovesStart, readVersion.csn());
+    }
+
+    /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
+    public boolean isOnlyWriter(TableDef table) {
+        return transaction.escalation().covers(table, LockMode.SHARE);
+    }
+
+    /**
+     * Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks.
      */
     public void lockKey(TableDef table, LockKey key, LockMode mode) {
         lockKey(table, key, mode, LockWait.DEFAULT);
@@ -136,14 +191,32 @@ public final class RunningStatement {
     /** Locks a key under a wait policy, and returns false if it was skipped. Only the default policy escalates. */
     public boolean lockKey(TableDef table, LockKey key, LockMode mode, LockWait wait) {
         LockEscalation escalation = transaction.escalation();
-        return escalation.covers(table, mode)
-                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, mode))
+        LockMode tableMode = LockEscalation.tableMode(mode);
+        return escalation.covers(table, tableMode)
+                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, tableMode))
                 || lock(key, mode, wait);
+    }
+
+    /** Locks a row for an insert. If only locking queries block that, first runs a check for a duplicate. */
+    public void lockToInsert(TableDef table, LockKey row, Runnable duplicateCheck) {
+        LockEscalation escalation = transaction.escalation();
+        LockMode tableMode = LockEscalation.tableMode(LockMode.WRITE);
+        if (escalation.covers(table, tableMode)
+                || escalation.escalate(this, table, tableMode)
+                || lock(row, LockMode.WRITE, LockWait.SKIP_LOCKED)) {
+            return;
+        }
+        int lockCount = transaction.owner().heldCount();
+        if (lock(row, LockMode.KEY_CHECK, LockWait.SKIP_LOCKED)) {
+            transaction.releaseLocksAfter(lockCount);
+            duplicateCheck.run();
+        }
+        lock(row, LockMode.WRITE);
     }
 
     /** Returns whether the transaction holds a lock that {@link #lockKey} has acquired. */
     public boolean holdsKey(TableDef table, LockKey key, LockMode mode) {
-        return transaction.escalation().covers(table, mode)
+        return transaction.escalation().covers(table, LockEscalation.tableMode(mode))
                 || transaction.context().locks.holds(transaction.owner(), key, mode);
     }
 
@@ -154,6 +227,9 @@ public final class RunningStatement {
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
         transaction.reserveMemory(0);
+        if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
+            transaction.addExclusiveTable(key.objectId());
+        }
         LockTable locks = transaction.context().locks;
         if (locks.tryAcquire(transaction.owner(), key, mode)) {
             return true;
@@ -292,12 +368,11 @@ public final class RunningStatement {
         }
     }
 
-    /** Returns the table's current definition. Throws SCHEMA_CHANGED if it has been dropped. */
+    /** Returns the table's current definition. Throws {@link #concurrentAlteration} if it has been dropped. */
     public TableDef currentTable(TableDef table) {
         TableDef current = catalog().table(table.id());
         if (current == null) {
-            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was dropped concurrently")
-                    .withHint("Retry the transaction.");
+            throw concurrentAlteration(table);
         }
         return current;
     }
@@ -305,34 +380,45 @@ public final class RunningStatement {
     /** Returns the table's current definition, whose name, columns and checks must still match the plan's. */
     public TableDef requireUnaltered(TableDef planned) {
         TableDef current = currentTable(planned);
-        if (current.layout().schemaId() != planned.layout().schemaId()
-                || !current.name().equals(planned.name())
-                || !current.columns().equals(planned.columns())
-                || !current.checks().equals(planned.checks())) {
-            throw concurrentAlteration(current);
+        if (!current.hasSameDefinition(planned)) {
+            throw concurrentAlteration(planned);
         }
         return current;
     }
 
-    /** Returns the table's current definition, which must accept rows encoded for {@code planned}. */
-    public TableDef tableForRowsOf(TableDef planned) {
-        TableDef current = currentTable(planned);
-        if (current != planned && !current.acceptsRowsOf(planned)) {
-            throw concurrentAlteration(current);
+    /** Returns the exception for an object that differs from the plan's: a restart at READ COMMITTED, else an error. */
+    public RuntimeException concurrentAlteration(SchemaObject planned) {
+        SchemaObject current = catalog().object(planned.id());
+        if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+            return new TarnException(
+                            ErrorCode.SCHEMA_CHANGED,
+                            planned.describe() + " was " + (current == null ? "dropped" : "altered") + " concurrently")
+                    .withHint("Retry the transaction.");
         }
-        return current;
-    }
-
-    /** Returns the exception for a concurrently altered object: a restart at READ COMMITTED, otherwise an error. */
-    public RuntimeException concurrentAlteration(SchemaObject object) {
-        return transaction.isolation() == IsolationLevel.READ_COMMITTED
+        return current != null && current.name().equals(planned.name())
                 ? StatementRestart.INSTANCE
-                : new TarnException(ErrorCode.SCHEMA_CHANGED, object.describe() + " was altered concurrently")
-                        .withHint("Retry the transaction.");
+                : StatementRestart.WRONG_OBJECT;
     }
 
     public void changeCatalog(CatalogChange change) {
+        assert excludesWritersFor(change) : "I9: " + change;
         transaction.setChanges(transaction.changes().with(change));
+    }
+
+    /** Returns false if a change to a table's name, columns or constraints lacks the lock that rule S1 requires. */
+    private boolean excludesWritersFor(CatalogChange change) {
+        boolean redefines = change instanceof CatalogChange.AlterTable alter
+                ? !(alter.change() instanceof TableChange.RenameIndex)
+                : change instanceof CatalogChange.DropTable
+                        || change instanceof CatalogChange.AddCheck
+                        || change instanceof CatalogChange.DropCheck
+                        || change instanceof CatalogChange.AddForeignKey
+                        || change instanceof CatalogChange.DropForeignKey;
+        return !redefines
+                || transaction
+                        .context()
+                        .locks
+                        .holds(transaction.owner(), LockKey.table(change.tableId()), LockMode.SHARE_ROW_EXCLUSIVE);
     }
 
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */

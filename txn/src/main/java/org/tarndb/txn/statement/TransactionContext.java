@@ -39,6 +39,8 @@ public final class TransactionContext {
     public final StoreManager stores;
     public final Sequences sequences;
     public final VersionHistory history;
+    public final ExclusiveCommits exclusiveCommits;
+    final KeyMoves keyMoves = new KeyMoves();
     private final @Nullable MaintenanceScheduler scheduler;
     private final @Nullable WriteThrottle throttle;
 
@@ -71,6 +73,7 @@ public final class TransactionContext {
 
         this.pipeline = pipeline;
         this.locks = locks;
+        this.exclusiveCommits = new ExclusiveCommits(pipeline);
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
         reseed();

@@ -11,8 +11,8 @@ public final class TransactionOwner extends LockOwner {
 
     private volatile long awaitedCsn = -1;
 
-    TransactionOwner(TransactionId transactionId) {
-        super(transactionId.number());
+    TransactionOwner(TransactionId transactionId, long startNanos) {
+        super(transactionId.number(), startNanos);
         this.transactionId = transactionId;
     }
 

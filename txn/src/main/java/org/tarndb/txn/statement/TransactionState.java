@@ -1,6 +1,11 @@
 package org.tarndb.txn.statement;
 
+import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -11,10 +16,12 @@ import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
+import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
@@ -33,7 +40,6 @@ public final class TransactionState extends ActiveTransaction {
     private final IsolationLevel isolation;
     private final boolean readOnly;
     private final RowEvaluator evaluator;
-    private final long startNanos;
     private final WriteSetIndexes writeSetIndexes;
     private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
@@ -59,6 +65,18 @@ public final class TransactionState extends ActiveTransaction {
     /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
     private @Nullable Catalog firstCatalog;
 
+    /** Whether the running statement has taken the read snapshot, so that no result depends on it yet. */
+    private boolean ownsSnapshot;
+    /** The tables that this transaction has altered, and whose newest rows are missing from its read snapshot. */
+    private Set<Long> staleTables = Set.of();
+    /** The tables whose writers this transaction has excluded. */
+    private Set<Long> exclusiveTables = Set.of();
+
+    /** This transaction's primary key changes, in batches of simultaneous moves. */
+    private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
+
+    private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
+
     private final ChangedCatalog readCatalog = new ChangedCatalog();
     private final ChangedCatalog tipCatalog = new ChangedCatalog();
 
@@ -71,11 +89,10 @@ public final class TransactionState extends ActiveTransaction {
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         super(context.nextTransactionId());
         this.context = context;
-        this.owner = new TransactionOwner(id());
+        this.owner = new TransactionOwner(id(), context.env.clock().nanoTime());
         this.isolation = isolation;
         this.readOnly = readOnly;
         this.evaluator = evaluator;
-        this.startNanos = context.env.clock().nanoTime();
         this.memory = new TransactionMemory(context.memory);
         this.writeSetIndexes = new WriteSetIndexes(context.sorts, () -> statementCancellation.throwIfCancelled());
     }
@@ -97,7 +114,7 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     public long startNanos() {
-        return startNanos;
+        return owner.startNanos();
     }
 
     @Override
@@ -148,6 +165,64 @@ public final class TransactionState extends ActiveTransaction {
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
                 version, viewCatalog(version.usableCatalog()), changes.writeSet(), writeSetIndexes, reads);
+    }
+
+    /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */
+    public VersionReadView viewForWriting(DatabaseVersion version) {
+        return staleTables.isEmpty() ? viewOf(version) : viewOf(version).rejecting(staleTables);
+    }
+
+    /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */
+    public DatabaseVersion versionForAttempt(boolean restart) {
+        keyMovesStart = context.keyMoves.start();
+        return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
+    }
+
+    /** Discards the read snapshot if the running statement has taken it, and returns whether it has. */
+    boolean discardOwnSnapshot() {
+        if (ownsSnapshot) {
+            discardSnapshot();
+        }
+        return ownsSnapshot;
+    }
+
+    private void discardSnapshot() {
+        snapshot = null;
+        if (reads != null) {
+            reads.close();
+        }
+    }
+
+    void addStaleTable(long tableId) {
+        staleTables = new HashSet<>(staleTables);
+        staleTables.add(tableId);
+    }
+
+    void addExclusiveTable(long tableId) {
+        if (exclusiveTables.isEmpty()) {
+            exclusiveTables = new HashSet<>();
+        }
+        exclusiveTables.add(tableId);
+    }
+
+    @Nullable
+    SoftReference<KeyMoves.Node> keyMovesStart() {
+        return keyMovesStart;
+    }
+
+    /** Records simultaneous primary key changes, as a map from each row to its new key. */
+    public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
+        keyMoves.add(newKeys);
+    }
+
+    /** Announces a prepared commit to the statements that wait for its locks. Must precede their release. */
+    public void afterPrepare(PendingCommit commit) {
+        if (!exclusiveTables.isEmpty()) {
+            context.exclusiveCommits.add(exclusiveTables, commit.csn());
+        }
+        if (!keyMoves.isEmpty()) {
+            context.keyMoves.append(keyMoves, commit);
+        }
     }
 
     /** Returns the version that a new statement reads. The first call takes the read snapshot, if any. */
@@ -273,10 +348,12 @@ public final class TransactionState extends ActiveTransaction {
         return escalation;
     }
 
-    /** Releases the locks that were acquired after a savepoint. */
+    /** Releases the locks that were acquired after the first {@code count}. */
     public void releaseLocksAfter(int count) {
-        escalation.reset();
-        context.locks.releaseAfter(owner, count);
+        if (owner.heldCount() > count) {
+            escalation.forgetAfter(count);
+            context.locks.releaseAfter(owner, count);
+        }
     }
 
     /** Returns the location for temporary files that are deleted when the statement or the transaction ends. */
@@ -294,9 +371,18 @@ public final class TransactionState extends ActiveTransaction {
         }
     }
 
-    /** Restores earlier changes without adjusting the memory reservation. */
-    public void restoreChanges(Changes earlier) {
-        changes = earlier;
+    /** The state that a failed statement or a rollback to a savepoint restores, apart from locks. */
+    public record Mark(Changes changes, ConstraintModes constraintModes, int keyMoveCount) {}
+
+    public Mark mark() {
+        return new Mark(changes, constraintModes, keyMoves.size());
+    }
+
+    /** Restores an earlier state without adjusting the memory reservation. */
+    public void restore(Mark earlier) {
+        changes = earlier.changes;
+        constraintModes = earlier.constraintModes;
+        keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
     }
 
     public void beginStatement(String sql, Cancellation cancellation) {
@@ -304,12 +390,14 @@ public final class TransactionState extends ActiveTransaction {
         statementCancellation = cancellation;
         owner.setStatement(sql);
         changesBefore = changes;
+        ownsSnapshot = snapshot == null;
     }
 
     public void endStatement() {
         statementCancellation = Cancellation.never();
         deleteStatementFiles();
         changesBefore = Changes.NONE;
+        keyMovesStart = null;
         trimMemory();
     }
 
@@ -318,18 +406,20 @@ public final class TransactionState extends ActiveTransaction {
         memory.shrinkTo(changes.bytes() + lockBytes());
     }
 
+    /** Releases the memory of a transaction that has ended. */
     public void releaseMemory() {
         memory.release();
+        if (!keyMoves.isEmpty()) {
+            keyMoves.clear();
+            context.keyMoves.trim();
+        }
     }
 
     /** Drops the changes and the read snapshot. Memory stays reserved, because a prepared commit still uses it. */
     public void clear() {
         deleteStatementFiles();
         changes = Changes.NONE;
-        snapshot = null;
         minimumVersion = null;
-        if (reads != null) {
-            reads.close();
-        }
+        discardSnapshot();
     }
 }

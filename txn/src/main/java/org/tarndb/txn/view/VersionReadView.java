@@ -1,8 +1,11 @@
 package org.tarndb.txn.view;
 
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.isolation.TableReads;
@@ -17,6 +20,7 @@ public final class VersionReadView implements ReadView {
     private final WriteSet writeSet;
     private final WriteSetIndexes writeSetIndexes;
     private final @Nullable ReadSet reads;
+    private final Set<Long> staleTables;
 
     /**
      * Creates a view.
@@ -30,6 +34,17 @@ public final class VersionReadView implements ReadView {
             WriteSet writeSet,
             WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads) {
+        this(version, catalog, writeSet, writeSetIndexes, reads, Set.of());
+    }
+
+    private VersionReadView(
+            DatabaseVersion version,
+            Catalog catalog,
+            WriteSet writeSet,
+            WriteSetIndexes writeSetIndexes,
+            @Nullable ReadSet reads,
+            Set<Long> staleTables) {
+        this.staleTables = staleTables;
         this.version = version;
         this.catalog = catalog;
         this.writeSet = writeSet;
@@ -46,6 +61,18 @@ public final class VersionReadView implements ReadView {
     /** Returns a view of the version with an empty write set. */
     public static VersionReadView of(DatabaseVersion version) {
         return new VersionReadView(version, version.usableCatalog(), WriteSet.EMPTY, NO_INDEXES);
+    }
+
+    /** Returns a copy in which reading one of the tables fails with SERIALIZATION_FAILURE. */
+    public VersionReadView rejecting(Set<Long> tableIds) {
+        return new VersionReadView(version, catalog, writeSet, writeSetIndexes, reads, tableIds);
+    }
+
+    /** Creates the error for a schema change that needs rows that are missing from the read snapshot. */
+    public static TarnException staleTableError(TableDef table) {
+        return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
+                .withHint("Retry the transaction, and start it with LOCK TABLE.");
     }
 
     public DatabaseVersion version() {
@@ -73,7 +100,9 @@ public final class VersionReadView implements ReadView {
 
     @Override
     public TableView table(TableDef table) {
-
+        if (!staleTables.isEmpty() && staleTables.contains(table.id()) && !writeSet.isTruncated(table.id())) {
+            throw staleTableError(table);
+        }
         VersionTableView view = new VersionTableView(
                 table, writeSet.baseIn(version, table.id()), writeSet.changesOf(table.id()), writeSetIndexes);
         TableReads tableReads = reads == null || writeSet.isTruncated(table.id()) ? null : reads.table(table.id());

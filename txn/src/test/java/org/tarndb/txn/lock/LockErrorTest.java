@@ -23,7 +23,7 @@ class LockErrorTest {
         private @Nullable Error nextError;
 
         FailingOwner(long id) {
-            super(id);
+            super(id, 0);
         }
 
         @Override
@@ -89,7 +89,7 @@ class LockErrorTest {
         locks.releaseAll(waiter);
         assertTrue(locks.tryAcquire(holder, other, LockMode.EXCLUSIVE));
         locks.releaseAll(holder);
-        assertFalse(locks.holds(waiter, A, LockMode.SHARED), "abandoned request was granted");
+        assertFalse(locks.holds(waiter, A, LockMode.SHARE), "abandoned request was granted");
         assertEquals(0, locks.heldCount());
         assertEquals(0, locks.keyCount());
         waits.nextError = null;

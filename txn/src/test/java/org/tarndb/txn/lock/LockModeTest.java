@@ -1,42 +1,47 @@
 package org.tarndb.txn.lock;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.tarndb.txn.lock.LockMode.FOR_KEY_SHARE;
+import static org.tarndb.txn.lock.LockMode.FOR_NO_KEY_UPDATE;
+import static org.tarndb.txn.lock.LockMode.FOR_SHARE;
+import static org.tarndb.txn.lock.LockMode.FOR_UPDATE;
+import static org.tarndb.txn.lock.LockMode.KEY_WRITE;
+import static org.tarndb.txn.lock.LockMode.WRITE;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 
-/** Checks all pairs of modes against Gray, Lorie, Putzolu and Traiger, "Granularity of Locks" (1976), table 1. */
+/** Checks the conflicts against tables 13.2 and 13.3 of the PostgreSQL manual. */
 class LockModeTest {
-    @ParameterizedTest
-    @CsvSource({
-        "SHARED, SHARED, true",
-        "SHARED, INTENTION_EXCLUSIVE, false",
-        "SHARED, EXCLUSIVE, false",
-        "INTENTION_EXCLUSIVE, SHARED, false",
-        "INTENTION_EXCLUSIVE, INTENTION_EXCLUSIVE, true",
-        "INTENTION_EXCLUSIVE, EXCLUSIVE, false",
-        "EXCLUSIVE, SHARED, false",
-        "EXCLUSIVE, INTENTION_EXCLUSIVE, false",
-        "EXCLUSIVE, EXCLUSIVE, false",
-    })
-    void followsCompatibilityMatrix(LockMode held, LockMode requested, boolean compatible) {
-        assertEquals(compatible, held.isCompatibleWith(requested));
+    @Test
+    void tableModesConflictAsInPostgres() {
+        assertEquals(
+                List.of("       X", "      XX", "    XXXX", "   XXXXX", "  XX XXX", "  XXXXXX", " XXXXXXX", "XXXXXXXX"),
+                conflicts(List.of(LockMode.values()).subList(0, 8)));
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "SHARED, SHARED, SHARED",
-        "SHARED, INTENTION_EXCLUSIVE, EXCLUSIVE",
-        "SHARED, EXCLUSIVE, EXCLUSIVE",
-        "INTENTION_EXCLUSIVE, SHARED, EXCLUSIVE",
-        "INTENTION_EXCLUSIVE, INTENTION_EXCLUSIVE, INTENTION_EXCLUSIVE",
-        "INTENTION_EXCLUSIVE, EXCLUSIVE, EXCLUSIVE",
-        "EXCLUSIVE, SHARED, EXCLUSIVE",
-        "EXCLUSIVE, INTENTION_EXCLUSIVE, EXCLUSIVE",
-        "EXCLUSIVE, EXCLUSIVE, EXCLUSIVE",
-    })
-    void combinesModes(LockMode first, LockMode second, LockMode combined) {
-        assertEquals(combined, first.combine(second));
-        assertEquals(combined == first, first.covers(second));
+    @Test
+    void rowModesConflictAsInPostgres() {
+        List<String> expected = List.of("   X", "  XX", " XXX", "XXXX");
+        assertEquals(expected, conflicts(List.of(FOR_KEY_SHARE, FOR_SHARE, FOR_NO_KEY_UPDATE, FOR_UPDATE)));
+        assertEquals(expected, conflicts(List.of(FOR_KEY_SHARE, FOR_SHARE, WRITE, KEY_WRITE)));
+    }
+
+    @Test
+    void conflictsAreSymmetric() {
+        for (LockMode first : LockMode.values()) {
+            for (LockMode second : LockMode.values()) {
+                assertEquals(first.isCompatibleWith(second), second.isCompatibleWith(first), first + ", " + second);
+            }
+        }
+    }
+
+    private static List<String> conflicts(List<LockMode> modes) {
+        return modes.stream()
+                .map(held -> modes.stream()
+                        .map(requested -> held.isCompatibleWith(requested) ? " " : "X")
+                        .collect(Collectors.joining()))
+                .toList();
     }
 }

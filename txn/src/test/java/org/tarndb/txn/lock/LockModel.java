@@ -19,7 +19,7 @@ final class LockModel {
 
     private static final class Entry {
         final LockOwner owner;
-        LockMode mode;
+        final LockMode mode;
 
         Entry(LockOwner owner, LockMode mode) {
             this.owner = owner;
@@ -31,20 +31,16 @@ final class LockModel {
     private final Map<LockKey, List<Entry>> queues = new HashMap<>();
 
     Outcome acquire(LockOwner owner, LockKey key, LockMode mode) {
-        Entry held = find(holders(key), owner);
-        Entry request = new Entry(owner, held == null ? mode : combine(held.mode, mode));
-        if (held != null && held.mode == request.mode) {
+        if (holders(key).stream().anyMatch(held -> held.owner == owner && held.mode.covers(mode))) {
             return Outcome.GRANTED;
         }
+        Entry request = new Entry(owner, mode);
         List<Entry> queue = queue(key);
         int position = queue.size();
-        if (held != null) {
+        if (find(holders(key), owner) != null) {
             position = 0;
             while (position < queue.size() && find(holders(key), queue.get(position).owner) != null) {
                 position++;
-            }
-            if (blockersAmongHolders(key, request).isEmpty()) {
-                position = 0; // Any other queued upgrade is already waiting for this owner.
             }
         }
         queue.add(position, request);
@@ -105,12 +101,7 @@ final class LockModel {
             if (blockersAmongHolders(key, request).isEmpty()
                     && blockersAhead(key, request).isEmpty()) {
                 queue.remove(i);
-                Entry held = find(holders(key), request.owner);
-                if (held == null) {
-                    holders(key).add(request);
-                } else {
-                    held.mode = request.mode;
-                }
+                holders(key).add(request);
                 i = -1;
             }
         }
@@ -137,25 +128,18 @@ final class LockModel {
     }
 
     private List<LockOwner> blockersAhead(LockKey key, Entry request) {
-        return blockers(queue(key), queue(key).indexOf(request), request);
+        boolean upgrade = find(holders(key), request.owner) != null;
+        return blockers(queue(key), upgrade ? 0 : queue(key).indexOf(request), request);
     }
 
     private static List<LockOwner> blockers(List<Entry> entries, int end, Entry request) {
         List<LockOwner> blockers = new ArrayList<>();
         for (Entry entry : entries.subList(0, end)) {
-            if (entry.owner != request.owner && !compatible(entry.mode, request.mode)) {
+            if (entry.owner != request.owner && !entry.mode.isCompatibleWith(request.mode)) {
                 blockers.add(entry.owner);
             }
         }
         return blockers;
-    }
-
-    private static boolean compatible(LockMode a, LockMode b) {
-        return a == b && a != LockMode.EXCLUSIVE;
-    }
-
-    private static LockMode combine(LockMode a, LockMode b) {
-        return a == b ? a : LockMode.EXCLUSIVE;
     }
 
     private static @Nullable Entry find(List<Entry> entries, LockOwner owner) {

@@ -81,9 +81,9 @@ class LockTableInterleavingTest {
             Fixture fixture = new Fixture();
             inParallel(
                     () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A),
-                    () -> fixture.runTransaction(2, LockMode.SHARED, A),
+                    () -> fixture.runTransaction(2, LockMode.SHARE, A),
                     () -> fixture.runTransaction(3, LockMode.EXCLUSIVE, A),
-                    () -> fixture.runTransaction(4, LockMode.SHARED, A));
+                    () -> fixture.runTransaction(4, LockMode.SHARE, A));
             assertEquals(0, fixture.victims.get(), "unexpected deadlock");
             fixture.assertEmpty();
         });
@@ -122,7 +122,7 @@ class LockTableInterleavingTest {
             Fixture fixture = new Fixture();
             Interleavings.Action upgrade = () -> {
                 TestOwner owner = new TestOwner(Thread.currentThread().getId());
-                fixture.acquire(owner, A, LockMode.SHARED);
+                fixture.acquire(owner, A, LockMode.SHARE);
                 try {
                     fixture.acquire(owner, A, LockMode.EXCLUSIVE);
                     fixture.assertExclusion(LockMode.EXCLUSIVE);
@@ -148,7 +148,7 @@ class LockTableInterleavingTest {
             inParallel(
                     () -> fixture.runTransaction(1, LockMode.EXCLUSIVE, A),
                     () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
-                    () -> fixture.runTransaction(3, LockMode.SHARED, A),
+                    () -> fixture.runTransaction(3, LockMode.SHARE, A),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")));
             fixture.assertEmpty();
         });
@@ -160,14 +160,14 @@ class LockTableInterleavingTest {
         explore(() -> {
             Fixture fixture = new Fixture();
             TestOwner holder = new TestOwner(1);
-            fixture.acquire(holder, A, LockMode.SHARED);
+            fixture.acquire(holder, A, LockMode.SHARE);
             Cancellation cancellation = new Cancellation();
             Signal read = new Signal();
             inParallel(
                     () -> acquireOrFail(fixture, Waits.NO_DEADLINE, cancellation, ErrorCode.QUERY_CANCELED),
                     () -> cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "stop")),
                     () -> {
-                        fixture.runTransaction(3, LockMode.SHARED, A);
+                        fixture.runTransaction(3, LockMode.SHARE, A);
                         read.set();
                     },
                     () -> {

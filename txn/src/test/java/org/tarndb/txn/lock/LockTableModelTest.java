@@ -24,7 +24,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 /** Compares grants, queue order, timeouts and deadlock victims with {@link LockModel} under random schedules. */
 class LockTableModelTest {
     private static final int SCHEDULES = 150 * Integer.getInteger("tarn.test.budget", 1);
-    private static final List<LockMode> MODES = List.of(LockMode.values());
+    private static final List<LockMode> MODES = List.of(LockMode.values()).subList(0, 8);
     private static final int EVENTS = 120;
     private static final long MAX_TIMEOUT = 50;
 
@@ -74,8 +74,8 @@ class LockTableModelTest {
             for (int i = 1; i <= owners; i++) {
                 sessions.add(new Session(new TestOwner(i), scheduler.actor("T" + i)));
             }
-            List<LockKey> all =
-                    List.of(LockKey.table(1), LockKey.row(1, new byte[] {1}), LockKey.uniqueKey(1, new byte[] {1}));
+            List<LockKey> all = List.of(
+                    LockKey.advisory("1"), LockKey.row(1, new byte[] {1}), LockKey.uniqueKey(1, new byte[] {1}));
             this.keys = all.subList(0, 1 + random.nextInt(3));
         }
 

@@ -118,7 +118,7 @@ class LockTableStressTest {
     @SuppressWarnings("ThreadPriorityCheck") // Yielding only makes races more likely.
     private int step(TestOwner owner, int key, boolean write, Cancellation cancellation) {
         locks.acquire(
-                owner, keys.get(key), write ? LockMode.EXCLUSIVE : LockMode.SHARED, Waits.NO_DEADLINE, cancellation);
+                owner, keys.get(key), write ? LockMode.EXCLUSIVE : LockMode.SHARE, Waits.NO_DEADLINE, cancellation);
         long before = counters[key];
         if (!write) {
             Thread.yield();

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.txn.lock.LockMode.EXCLUSIVE;
-import static org.tarndb.txn.lock.LockMode.INTENTION_EXCLUSIVE;
-import static org.tarndb.txn.lock.LockMode.SHARED;
+import static org.tarndb.txn.lock.LockMode.ROW_EXCLUSIVE;
+import static org.tarndb.txn.lock.LockMode.SHARE;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -61,16 +61,16 @@ class LockTableTest {
         t2.actor.proceed();
         second.result();
         assertTrue(locks.holds(t2.owner, A, EXCLUSIVE));
-        assertFalse(locks.holds(t1.owner, A, SHARED));
+        assertFalse(locks.holds(t1.owner, A, SHARE));
     }
 
     @Test
     void grantsCompatibleModesTogether() {
-        t1.lock(A, SHARED).result();
-        t2.lock(A, SHARED).result();
-        t1.lock(TABLE, INTENTION_EXCLUSIVE).result();
-        t2.lock(TABLE, INTENTION_EXCLUSIVE).result();
-        assertTrue(t3.lock(TABLE, SHARED).isBlocked());
+        t1.lock(A, SHARE).result();
+        t2.lock(A, SHARE).result();
+        t1.lock(TABLE, ROW_EXCLUSIVE).result();
+        t2.lock(TABLE, ROW_EXCLUSIVE).result();
+        assertTrue(t3.lock(TABLE, SHARE).isBlocked());
         assertEquals(4, locks.heldCount());
     }
 
@@ -87,7 +87,7 @@ class LockTableTest {
         t1.lock(A, EXCLUSIVE).result();
         Call<?> waiting = t2.lock(A, EXCLUSIVE);
         t1.lock(A, EXCLUSIVE).result();
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         assertEquals(1, locks.heldCount());
         assertEquals(1, t1.owner.heldCount());
         t1.release();
@@ -97,21 +97,23 @@ class LockTableTest {
 
     @Test
     void upgradesSoleHolderImmediately() {
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         Call<?> waiting = t2.lock(A, EXCLUSIVE);
         t1.lock(A, EXCLUSIVE).result();
         assertTrue(locks.holds(t1.owner, A, EXCLUSIVE));
         assertTrue(waiting.isBlocked());
-        t1.lock(TABLE, INTENTION_EXCLUSIVE).result();
+        t1.lock(TABLE, ROW_EXCLUSIVE).result();
         t1.lock(TABLE, EXCLUSIVE).result();
         assertTrue(locks.holds(t1.owner, TABLE, EXCLUSIVE));
-        assertEquals(2, locks.heldCount());
+        locks.releaseAfter(t1.owner, 3);
+        assertFalse(locks.holds(t1.owner, TABLE, EXCLUSIVE));
+        assertTrue(locks.holds(t1.owner, TABLE, ROW_EXCLUSIVE));
     }
 
     @Test
     void upgradeWaitsForHoldersButPrecedesQueue() {
-        t1.lock(A, SHARED).result();
-        t2.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
+        t2.lock(A, SHARE).result();
         Call<?> queued = t3.lock(A, EXCLUSIVE);
         Call<?> upgrade = t1.lock(A, EXCLUSIVE);
         assertTrue(upgrade.isBlocked());
@@ -128,8 +130,8 @@ class LockTableTest {
     @Test
     void grantsInArrivalOrder() {
         t1.lock(A, EXCLUSIVE).result();
-        Call<?> s2 = t2.lock(A, SHARED);
-        Call<?> s3 = t3.lock(A, SHARED);
+        Call<?> s2 = t2.lock(A, SHARE);
+        Call<?> s3 = t3.lock(A, SHARE);
         Call<?> x4 = t4.lock(A, EXCLUSIVE);
         t1.release();
         scheduler.runUntilIdle();
@@ -146,10 +148,10 @@ class LockTableTest {
 
     @Test
     void releaseDoesNotReorderQueue() {
-        t1.lock(TABLE, INTENTION_EXCLUSIVE).result();
-        t2.lock(TABLE, INTENTION_EXCLUSIVE).result();
-        Call<?> shared = t3.lock(TABLE, SHARED);
-        Call<?> writer = t4.lock(TABLE, INTENTION_EXCLUSIVE);
+        t1.lock(TABLE, ROW_EXCLUSIVE).result();
+        t2.lock(TABLE, ROW_EXCLUSIVE).result();
+        Call<?> shared = t3.lock(TABLE, SHARE);
+        Call<?> writer = t4.lock(TABLE, ROW_EXCLUSIVE);
         t1.release();
         scheduler.runUntilIdle();
         assertTrue(shared.isBlocked());
@@ -162,11 +164,11 @@ class LockTableTest {
 
     @Test
     void laterReadersDoNotStarveWriter() {
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         Call<?> writer = t2.lock(A, EXCLUSIVE);
-        Call<?> reader = t3.lock(A, SHARED);
+        Call<?> reader = t3.lock(A, SHARE);
         assertTrue(reader.isBlocked());
-        assertFalse(t4.tryLock(A, SHARED).result());
+        assertFalse(t4.tryLock(A, SHARE).result());
         t1.release();
         scheduler.runUntilIdle();
         writer.result();
@@ -178,12 +180,12 @@ class LockTableTest {
 
     @Test
     void tryAcquireNeverWaits() {
-        assertTrue(t1.tryLock(A, SHARED).result());
-        assertTrue(t2.tryLock(A, SHARED).result());
+        assertTrue(t1.tryLock(A, SHARE).result());
+        assertTrue(t2.tryLock(A, SHARE).result());
         assertFalse(t1.tryLock(A, EXCLUSIVE).result());
         t2.release();
         assertTrue(t1.tryLock(A, EXCLUSIVE).result());
-        assertFalse(t2.tryLock(A, SHARED).result());
+        assertFalse(t2.tryLock(A, SHARE).result());
         assertEquals(0, locks.waitingCount());
     }
 
@@ -210,10 +212,10 @@ class LockTableTest {
     void detectsThreeWayDeadlock() {
         t1.lock(A, EXCLUSIVE).result();
         t2.lock(B, EXCLUSIVE).result();
-        t3.lock(C, SHARED).result();
-        Call<?> w1 = t1.lock(B, SHARED);
+        t3.lock(C, SHARE).result();
+        Call<?> w1 = t1.lock(B, SHARE);
         Call<?> w2 = t2.lock(C, EXCLUSIVE);
-        String message = assertFails(ErrorCode.DEADLOCK_DETECTED, t3.lock(A, SHARED));
+        String message = assertFails(ErrorCode.DEADLOCK_DETECTED, t3.lock(A, SHARE));
         assertTrue(message.contains("S1") && message.contains("S2") && message.contains("S3"), message);
         assertTrue(w1.isBlocked());
         assertTrue(w2.isBlocked());
@@ -221,8 +223,8 @@ class LockTableTest {
 
     @Test
     void detectsUpgradeDeadlock() {
-        t1.lock(A, SHARED).result();
-        t2.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
+        t2.lock(A, SHARE).result();
         Call<?> first = t1.lock(A, EXCLUSIVE);
         assertFails(ErrorCode.DEADLOCK_DETECTED, t2.lock(A, EXCLUSIVE));
         t2.release();
@@ -232,10 +234,10 @@ class LockTableTest {
 
     @Test
     void detectsDeadlockThroughQueuedRequest() {
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         t2.lock(B, EXCLUSIVE).result();
         Call<?> writer = t3.lock(A, EXCLUSIVE);
-        Call<?> reader = t2.lock(A, SHARED); // compatible with the holder, but behind the writer
+        Call<?> reader = t2.lock(A, SHARE); // compatible with the holder, but behind the writer
         assertTrue(reader.isBlocked());
         assertFails(ErrorCode.DEADLOCK_DETECTED, t1.lock(B, EXCLUSIVE)); // t1 -> t2 -> t3 -> t1
         t1.release();
@@ -262,8 +264,8 @@ class LockTableTest {
 
     @Test
     void timesOutAtDeadlineAndListsHolders() {
-        t1.lock(A, SHARED).result();
-        t2.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
+        t2.lock(A, SHARE).result();
         Call<?> waiting = t3.lock(A, EXCLUSIVE);
         scheduler.advance(TIMEOUT_NANOS - 1);
         scheduler.runUntilIdle();
@@ -271,7 +273,7 @@ class LockTableTest {
         scheduler.advance(1);
         scheduler.runUntilIdle();
         assertEquals(
-                "canceling statement due to lock timeout\n  Detail: Waited 5 ms for an exclusive " + "lock on <" + A
+                "canceling statement due to lock timeout\n  Detail: Waited 5 ms for a lock in mode EXCLUSIVE on <" + A
                         + ">, blocked by transaction 2 running S2, transaction 1 running S1.\n  Hint: Retry"
                         + " the transaction or increase lock_timeout.",
                 assertFails(ErrorCode.LOCK_TIMEOUT, waiting));
@@ -279,10 +281,10 @@ class LockTableTest {
 
     @Test
     void timeoutUnblocksLaterRequests() {
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         Call<?> writer = t2.lock(A, EXCLUSIVE);
         scheduler.advance(1);
-        Call<?> reader = t3.lock(A, SHARED);
+        Call<?> reader = t3.lock(A, SHARE);
         assertTrue(reader.isBlocked());
         scheduler.advance(TIMEOUT_NANOS - 1);
         scheduler.runUntilIdle();
@@ -293,13 +295,13 @@ class LockTableTest {
     @Test
     void zeroTimeoutFailsImmediately() {
         t1.lock(A, EXCLUSIVE, 0).result();
-        assertTrue(assertFails(ErrorCode.LOCK_TIMEOUT, t2.lock(A, SHARED, 0)).contains("transaction 1 running S1"));
+        assertTrue(assertFails(ErrorCode.LOCK_TIMEOUT, t2.lock(A, SHARE, 0)).contains("transaction 1 running S1"));
     }
 
     @Test
     void waitsIndefinitelyWithoutDeadline() {
         t1.lock(A, EXCLUSIVE).result();
-        Call<?> waiting = t2.lock(A, SHARED, Waits.NO_DEADLINE);
+        Call<?> waiting = t2.lock(A, SHARE, Waits.NO_DEADLINE);
         scheduler.advance(Long.MAX_VALUE / 2);
         scheduler.runUntilIdle();
         assertTrue(waiting.isBlocked());
@@ -377,14 +379,14 @@ class LockTableTest {
 
     @Test
     void snapshotListsHoldersThenQueue() {
-        t1.lock(A, SHARED).result();
+        t1.lock(A, SHARE).result();
         t2.lock(A, EXCLUSIVE);
-        t3.lock(A, SHARED);
+        t3.lock(A, SHARE);
         assertEquals(
                 List.of(
-                        new LockInfo(A, t1.owner, SHARED, true, List.of()),
+                        new LockInfo(A, t1.owner, SHARE, true, List.of()),
                         new LockInfo(A, t2.owner, EXCLUSIVE, false, List.of(t1.owner)),
-                        new LockInfo(A, t3.owner, SHARED, false, List.of(t2.owner))),
+                        new LockInfo(A, t3.owner, SHARE, false, List.of(t2.owner))),
                 locks.snapshot());
     }
 

@@ -3,7 +3,11 @@ package org.tarndb.txn.lock;
 /** A lock owner that describes itself as, for example, "transaction 1 running S1". */
 final class TestOwner extends LockOwner {
     TestOwner(long id) {
-        super(id);
+        this(id, 0);
+    }
+
+    TestOwner(long id, long startNanos) {
+        super(id, startNanos);
     }
 
     @Override

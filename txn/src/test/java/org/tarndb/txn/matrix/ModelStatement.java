@@ -147,6 +147,7 @@ final class ModelStatement {
                     : StatementSignal.Restart.INSTANCE;
         }
         rowLocked = true;
+        indexVersion = writer.tip();
         return read;
     }
 

@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 
 /**
- * {@code FOR {UPDATE | SHARE} [OF tables] [NOWAIT | SKIP LOCKED | WAIT n]}.
+ * {@code FOR {[NO KEY] UPDATE | [KEY] SHARE} [OF tables] [NOWAIT | SKIP LOCKED | WAIT n]}.
  *
  * @param tables the tables to lock, or an empty list for all tables in FROM
  * @param waitSeconds the timeout, or null unless the policy is {@link WaitPolicy#WAIT}
@@ -24,9 +24,18 @@ public record LockClause(
         tables = List.copyOf(tables);
     }
 
+    /** The row lock modes, weakest first. */
     public enum Strength {
-        UPDATE,
-        SHARE
+        KEY_SHARE,
+        SHARE,
+        NO_KEY_UPDATE,
+        UPDATE;
+
+        /** Returns the SQL keywords. */
+        @Override
+        public String toString() {
+            return name().replace('_', ' ');
+        }
     }
 
     /** The behavior when another transaction has locked a row. */

@@ -2,9 +2,10 @@ package org.tarndb.planner.analyzer.dml;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -40,6 +41,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Action;
@@ -64,6 +66,7 @@ public final class DmlPlanner {
 
     private List<Action> actions = List.of();
     private @Nullable OnConflict onConflict;
+    private @Nullable Recheck recheck;
     private List<OutputColumn> returning = List.of();
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
@@ -133,25 +136,28 @@ public final class DmlPlanner {
         }
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         actions = new ArrayList<>();
-List<Integer> listed = rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
+        List<Integer> listed =
+                rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
-            Action action = insertAction(node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
-actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
+            Action action = insertAction(
+                    node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
+            actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
         }
         return null;
     }
 
     /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults. */
-private static Action inListOrder(Action action, List<Integer> listed) {
-List<ColumnValue> values = new ArrayList<>(action.values());
-values.sort(Comparator.comparingInt(value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
-return new Action(action.kind(), action.condition(), List.copyOf(values));
-}
+    private static Action inListOrder(Action action, List<Integer> listed) {
+        List<ColumnValue> values = new ArrayList<>(action.values());
+        values.sort(Comparator.comparingInt(
+                value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
+        return new Action(action.kind(), action.condition(), List.copyOf(values));
+    }
 
-private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
+    private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
         List<@Nullable ColumnDef> columns = new ArrayList<>();
         target.ordinals(node.columns()).forEach(ordinal -> columns.add(target.column(ordinal)));
         Plan source = planner.plan(query, columns).plan();
@@ -232,8 +238,10 @@ private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
                             .orElseThrow());
             actions = bindActions.apply(scope, binder);
             bindReturning(scope, operation);
+            recheck = scope.recheck();
             return scope.sourceColumns();
         });
+        planner.planRecheck(Objects.requireNonNull(recheck));
         return finish(operation, source);
     }
 
@@ -281,6 +289,7 @@ private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
                 operators,
                 List.copyOf(actions),
                 onConflict,
+                recheck,
                 OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());

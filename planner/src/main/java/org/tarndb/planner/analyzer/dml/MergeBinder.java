@@ -19,6 +19,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify.Action;
+import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -43,6 +44,9 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
     }
 
     List<Action> bind(List<MergeBranch> branches) {
+        Expr hasSource = scope.computeInSource(Logical.or(visibleIn(Match.NOT_MATCHED_BY_TARGET).relations().stream()
+                .map(MergeBinder::isPresent)
+                .toList()));
         Set<Match> exhausted = EnumSet.noneOf(Match.class);
         List<Action> actions = new ArrayList<>();
         for (MergeBranch branch : branches) {
@@ -55,14 +59,13 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
             if (branch.condition() == null) {
                 exhausted.add(branch.match());
             }
-            actions.add(bind(branch));
+            actions.add(bind(branch, test(branch.match(), hasSource)));
         }
         return actions;
     }
 
-    private Action bind(MergeBranch branch) {
+    private Action bind(MergeBranch branch, Expr test) {
         ExpressionBinder binder = planner.binder(visibleIn(branch.match()), "MERGE WHEN clauses");
-        Expr test = scope.computeInSource(test(branch.match()));
         RowExpr condition = new RowExpr(
                 branch.condition() == null
                         ? test
@@ -98,11 +101,9 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
         };
     }
 
-    private Expr test(Match match) {
-        Expr hasTarget = isPresent(scope.target());
-        Expr hasSource = Logical.or(visibleIn(Match.NOT_MATCHED_BY_TARGET).relations().stream()
-                .map(MergeBinder::isPresent)
-                .toList());
+    /** Tests two outputs of the source, which {@link TableWriter} changes if a row no longer matches. */
+    private Expr test(Match match, Expr hasSource) {
+        Expr hasTarget = Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, scope.sourceColumn(0, SqlType.BYTEA));
         return switch (match) {
             case MATCHED -> Logical.and(List.of(hasTarget, hasSource));
             case NOT_MATCHED_BY_TARGET -> Exprs.not(hasTarget);

@@ -9,6 +9,7 @@ import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -41,6 +42,11 @@ final class ModifyScope {
     /** Returns the outputs that the source plan must have for the expressions translated so far. */
     List<Expr> sourceColumns() {
         return source.expressions();
+    }
+
+    /** Creates the recheck of the source. Must follow the translation of all expressions. */
+    Recheck recheck() {
+        return from.recheck(List.of(target), source, false);
     }
 
     /** Returns a reference to an output of the source plan. */

@@ -164,16 +164,17 @@ public final class SimpleSelectPlanner {
 
     private @Nullable Plan planScan(
             TableDef table, RowScope row, List<LockClause> locks, Supplier<List<Expr>> outputs) {
-        Expr where =
-                select.where() == null ? Literal.TRUE : binder(row, "WHERE").bindCondition(select.where());
+        Expr where = select.where() == null
+                ? Literal.TRUE
+                : row.where(binder(row, "WHERE").bindCondition(select.where()));
         KeyAccess access = chooseAccess(table, ScanConditions.of(Exprs.conjuncts(where), TableTerms.ofColumns(table)));
         if (access == null) {
             return null;
         }
         List<Expr> values = outputs.get().stream().map(scanned::defer).toList();
-        List<LockRows.Target> locked = LockClauses.resolve(locks, row, context, scanned::add);
+        LockRows.Locks locked = LockClauses.resolve(locks, row, context, scanned);
         Plan plan = scan(table, access);
-        if (!locked.isEmpty()) {
+        if (locked != null) {
             plan = new LockRows(plan, locked);
         }
         return Exprs.isIdentity(values, scanned.size()) ? plan : Project.of(plan, values);

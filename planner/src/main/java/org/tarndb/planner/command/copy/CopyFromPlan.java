@@ -14,6 +14,7 @@ import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -39,9 +40,12 @@ record CopyFromPlan(
     private static final int MAX_WARNINGS = 1000;
 
     @Override
+    public TableDef table() {
+        return target.table();
+    }
+
+    @Override
     public Result run(StatementScope scope, StatementContext context) {
-        // Locking can restart the statement, which must happen before any input is consumed.
-        scope.rows().lockTable(target.table());
         try (Reader opened = file == null ? null : CopyFiles.open(file, copyFormat(), context)) {
             return new Loader(records(opened, context), context).load(scope);
         } catch (IOException e) {

@@ -97,7 +97,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
     }
 
     private void replace(DdlContext ddl, ViewDef old, ViewDef view) {
-        ddl.schema().lock(old, LockMode.EXCLUSIVE);
+        ddl.schema().lock(old);
         if (Collections.indexOfSubList(view.columns(), old.columns()) != 0) {
             throw errorAt(
                             node,
@@ -143,7 +143,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         for (ObjectAddress address : addresses) {
             SchemaObject object = ddl.names().catalog().object(address.id());
             if (object != null && locked.add(object)) {
-                ddl.schema().lock(object, LockMode.SHARED);
+                ddl.schema().lock(object, LockMode.ACCESS_SHARE);
                 if (object instanceof ViewDef view) {
                     lockTransitively(ddl, view.dependencies(), locked);
                 }

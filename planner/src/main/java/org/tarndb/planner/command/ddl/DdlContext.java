@@ -95,9 +95,13 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return Objects.requireNonNull(catalog().table(table.id()));
     }
 
-    /** Looks up an object and locks its definition. Returns null if it is missing and {@code ifExists} is true. */
+    /** Looks up an object and locks it exclusively. Returns null if it is missing and {@code ifExists} is true. */
     @Nullable
     SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists) {
+        return lock(name, type, ifExists, LockMode.ACCESS_EXCLUSIVE);
+    }
+
+    private @Nullable SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
         if (ifExists && names().find(name) == null) {
             skipMissing(type, name.toString());
             return null;
@@ -107,20 +111,27 @@ record DdlContext(SessionControl session, StatementScope scope) {
             names().requireSchema(schema);
         }
         SchemaObject object = names().require(name, ObjectKind.valueOf(type.name()));
-        schema().lock(object, LockMode.EXCLUSIVE);
+        schema().lock(object, mode);
         return catalog().object(object.id());
     }
 
     /** Locks the target of an ALTER statement. As in PostgreSQL, ALTER TABLE also accepts views and sequences. */
     @Nullable
     SchemaObject lockToAlter(QualifiedName name, ObjectType type, boolean ifExists) {
+        return lock(name, actualType(name, type), ifExists);
+    }
+
+    /** Locks an object against other DDL without blocking its writers. */
+    SchemaObject lockToComment(QualifiedName name, ObjectType type) {
+        return Objects.requireNonNull(lock(name, type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
+    }
+
+    /** Returns the type of the view or sequence that a name of type TABLE denotes, and otherwise the given type. */
+    ObjectType actualType(QualifiedName name, ObjectType type) {
         SchemaObject found = names().find(name);
-        return lock(
-                name,
-                type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
-                        ? ObjectType.valueOf(found.kind().name())
-                        : type,
-                ifExists);
+        return type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
+                ? ObjectType.valueOf(found.kind().name())
+                : type;
     }
 
     /** Returns the name for a new object, creating the session's temporary schema if the object belongs in it. */
@@ -181,7 +192,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
             if (object.name().isTemporary() && !table.isTemporary()) {
                 throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
             }
-            schema().lock(object, LockMode.SHARED);
+            schema().lock(object, LockMode.ACCESS_SHARE);
         }
         return sql;
     }
@@ -189,7 +200,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
     /** Keeps the type of a new column from being dropped or altered concurrently, and returns it. */
     SqlType lockType(SqlType type) {
         if (type.baseType().kind() == TypeKind.ENUM) {
-            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.SHARED);
+            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.ACCESS_SHARE);
         }
         return type;
     }

@@ -34,7 +34,7 @@ import org.tarndb.txn.schema.SchemaEditor;
  * The effects of dropping or renaming an object on the objects that depend on it. Views record their dependencies and
  * sequences their owners; the dependencies of a table follow from its column types and stored expressions.
  *
- * <p>Adding a dependency takes a shared lock on the object's definition, so the dependents of an exclusively locked
+ * <p>Adding a dependency locks the object in ACCESS SHARE mode, so the dependents of an exclusively locked
  * object are all in the newest catalog. Foreign keys, indexes and publications are left to {@link SchemaEditor}.
  */
 final class Dependencies {
@@ -77,7 +77,7 @@ final class Dependencies {
         Deque<SchemaObject> pending = new ArrayDeque<>(dropped.values());
         while (!pending.isEmpty()) {
             SchemaObject object = pending.remove();
-            schema.lock(object, LockMode.EXCLUSIVE);
+            schema.lock(object);
             for (SequenceDef sequence : sequencesOwnedBy(object)) {
                 if (dropped.putIfAbsent(sequence.id(), sequence) == null) {
                     pending.add(sequence);
@@ -110,7 +110,7 @@ final class Dependencies {
             return;
         }
         requireCascade(cascade, object.describe(), table.describe());
-        schema.lock(table, LockMode.EXCLUSIVE);
+        schema.lock(table);
         for (ColumnDef column : table.columns()) {
             int ordinal = current(table).ordinalOf(column.name());
             boolean inDefault = uses(column.defaultSql(), object);
@@ -197,7 +197,7 @@ final class Dependencies {
 
     /** Renames an object or moves it to another schema, and updates the SQL that refers to it. */
     void rename(SchemaObject object, TableName name) {
-        schema.lock(object, LockMode.EXCLUSIVE);
+        schema.lock(object);
         if (object instanceof TableDef table) {
             updateViews(table, schema.alterTable(table, new TableAlteration.Rename(name)));
             for (SequenceDef sequence : sequencesOwnedBy(table)) {
@@ -221,7 +221,7 @@ final class Dependencies {
     List<TableDef> lockTablesUsing(SchemaObject object) {
         List<TableDef> tables =
                 catalog().tables().stream().filter(table -> uses(table, object)).toList();
-        tables.forEach(table -> schema.lock(table, LockMode.EXCLUSIVE));
+        tables.forEach(table -> schema.lock(table));
         return tables.stream().map(this::current).toList();
     }
 
@@ -258,7 +258,7 @@ final class Dependencies {
                     });
         }
         for (SequenceDef sequence : sequencesOwnedBy(relation, column.name())) {
-            schema.lock(sequence, LockMode.EXCLUSIVE);
+            schema.lock(sequence, LockMode.SHARE_UPDATE_EXCLUSIVE);
             schema.replaceObject(sequence.withOwner(ObjectAddress.column(relation, newName)));
         }
         updateViews(relation, Objects.requireNonNull(catalog().object(relation.id())));
@@ -273,7 +273,7 @@ final class Dependencies {
     }
 
     private void rewrite(ViewDef view, SqlRewriter rewriter, UnaryOperator<ObjectAddress> dependencies) {
-        schema.lock(view, LockMode.EXCLUSIVE);
+        schema.lock(view);
         schema.replaceObject(view.withQuery(
                 SqlPrinter.rewrite(new SqlParser().parse(view.sql()), rewriter),
                 new LinkedHashSet<>(

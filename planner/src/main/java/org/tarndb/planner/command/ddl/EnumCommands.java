@@ -32,7 +32,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /** CREATE TYPE, and the forms of ALTER TYPE that change the labels of an enum. */
@@ -78,7 +77,7 @@ public final class EnumCommands {
         List<ViewDef> views = new ArrayList<>();
         for (ViewDef view : before.objects(ViewDef.class)) {
             if (withoutEscapes(view.sql()).contains(withoutEscapes(node.label()))) {
-                ddl.schema().lock(view, LockMode.EXCLUSIVE);
+                ddl.schema().lock(view);
                 views.add(rewrite(view, planners.get(), renamed));
             }
         }

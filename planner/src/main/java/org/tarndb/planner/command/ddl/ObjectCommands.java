@@ -4,7 +4,6 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -230,9 +229,9 @@ final class ObjectCommands {
         }
         Identifier member = node.member();
         if (member == null) {
-            return ObjectAddress.of(Objects.requireNonNull(ddl.lock(node.name(), node.type(), false)));
+            return ObjectAddress.of(ddl.lockToComment(node.name(), node.type()));
         }
-        SchemaObject relation = Objects.requireNonNull(ddl.lockToAlter(node.name(), ObjectType.TABLE, false));
+        SchemaObject relation = ddl.lockToComment(node.name(), ddl.actualType(node.name(), ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             NameResolver.requireColumn(relation, member);
             return ObjectAddress.column(relation, member.text());

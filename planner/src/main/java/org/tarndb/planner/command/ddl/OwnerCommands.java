@@ -14,7 +14,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.lock.LockMode;
 
 /** ALTER ... OWNER TO, REASSIGN OWNED and DROP OWNED. */
 final class OwnerCommands {
@@ -101,7 +100,7 @@ final class OwnerCommands {
         for (ObjectAddress address : owned) {
             SchemaObject object = ddl.catalog().object(address.id());
             if (object != null) {
-                ddl.schema().lock(object, LockMode.EXCLUSIVE);
+                ddl.schema().lock(object);
             } else if (address.kind() == ObjectKind.SCHEMA) {
                 ddl.schema().lockSchema(address.name());
             }

@@ -89,7 +89,7 @@ final class SequenceCommands {
     }
 
     void alter(SequenceDef sequence, SqlType defaultType) {
-        ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
+        ddl.schema().lock(sequence);
         SequenceOptions resolved = resolve(sequence.options(), defaultType);
         SequenceDef changed = sequence.withOptions(resolved);
         if (options.containsKey(Kind.OWNED_BY)) {
@@ -164,7 +164,7 @@ final class SequenceCommands {
             throw errorAt(
                     column, ErrorCode.OBJECT_NOT_IN_STATE, "sequence must be in same schema as table it is linked to");
         }
-        ddl.schema().lock(table, LockMode.SHARED);
+        ddl.schema().lock(table, LockMode.ACCESS_SHARE);
         if (table.columns()
                 .get(NameResolver.requireColumn(table, column.last()))
                 .isIdentity()) {

@@ -40,7 +40,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.lock.LockMode;
 
 /** CREATE TABLE and TRUNCATE. */
 public final class TableCommands {
@@ -239,7 +238,7 @@ public final class TableCommands {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.dependencies().sequencesOwnedBy(table)) {
 
-                    ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
+                    ddl.schema().lock(sequence);
                     ddl.schema().restartSequence(sequence, sequence.options().start());
                 }
             }

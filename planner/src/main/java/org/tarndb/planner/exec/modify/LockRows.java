@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -12,33 +13,31 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 
 /**
- * A node that locks the table rows behind each input row, for FOR UPDATE and FOR SHARE. It produces one row at a time,
+ * A node that locks the table rows behind each input row, for a locking clause. It produces one row at a time,
  * so a LIMIT above it locks only the rows that it reads, and concurrent queries with SKIP LOCKED get different rows.
  */
-public record LockRows(Plan input, List<Target> targets) implements Plan {
+public record LockRows(Plan input, Locks locks) implements Plan {
     private static final double MAX_WAIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
     private static final double NANOS_PER_SECOND = 1e9;
 
+    /** The locks of one query level. The targets correspond to the tables of the recheck. */
+    public record Locks(List<Target> targets, Recheck recheck) {}
+
     /**
-     * A table whose rows are locked.
+     * The way in which the rows of one table are locked.
      *
-     * @param keyColumn the input column with the encoded key, which is NULL if an outer join found no row
-     * @param rowColumn the input column with the encoded row
      * @param seconds the argument of WAIT, or null for other policies
      */
     public record Target(
             String alias,
-            TableDef table,
-            int keyColumn,
-            int rowColumn,
             LockMode mode,
             WaitPolicy policy,
             @Nullable CompiledExpr seconds) {
@@ -55,7 +54,7 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
         @Override
         public String toString() {
             return alias
-                    + (mode == LockMode.SHARED ? " for share" : " for update")
+                    + " " + mode.toString().toLowerCase(Locale.ROOT)
                     + switch (policy) {
                         case UNSPECIFIED -> "";
                         case NOWAIT -> " nowait";
@@ -63,10 +62,6 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
                         case WAIT -> " wait " + seconds;
                     };
         }
-    }
-
-    public LockRows {
-        targets = List.copyOf(targets);
     }
 
     private static long nanos(@Nullable Object seconds) {
@@ -91,7 +86,7 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
 
     @Override
     public String describe() {
-        return targets.stream().map(Target::toString).collect(Collectors.joining(", ", "LockRows ", ""));
+        return locks.targets.stream().map(Target::toString).collect(Collectors.joining(", ", "LockRows ", ""));
     }
 
     @Override
@@ -106,6 +101,7 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
 
     private static final class LockOperator implements Operator {
         private final List<Target> targets;
+        private final Recheck recheck;
         private final List<LockWait> waits;
         private final ExecutionContext context;
         private final BatchBuilder output;
@@ -114,7 +110,8 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
         private int nextRow;
 
         LockOperator(LockRows plan, ExecutionContext context) {
-            this.targets = plan.targets;
+            this.targets = plan.locks.targets;
+            this.recheck = plan.locks.recheck;
             this.waits =
                     targets.stream().map(target -> target.lockWait(context)).toList();
             this.context = context;
@@ -133,25 +130,34 @@ public record LockRows(Plan input, List<Target> targets) implements Plan {
                         return null;
                     }
                 }
-                @Nullable Object[] row = batch.row(nextRow++);
-                if (lock(row)) {
+                @Nullable Object[] row = lock(batch.row(nextRow++));
+                if (row != null) {
                     output.add(row);
                     return output.build();
                 }
             }
         }
 
-        /** Returns false if the row must be skipped. */
-        private boolean lock(@Nullable Object[] values) {
+        /** Returns the row for the locked versions of its table rows, or null if it must be skipped. */
+        private @Nullable Object @Nullable [] lock(@Nullable Object[] values) {
+            @Nullable Object[] newer = values;
             for (int i = 0; i < targets.size(); i++) {
-                Target target = targets.get(i);
-                if (values[target.keyColumn] instanceof byte[] key
-                        && values[target.rowColumn] instanceof byte[] row
-                        && !context.scope().rows().lockRow(target.table, key, row, target.mode, waits.get(i))) {
-                    return false;
+                Recheck.LockedTable table = recheck.tables().get(i);
+                if (values[table.keyOutput()] instanceof byte[] key
+                        && values[table.rowOutput()] instanceof byte[] row) {
+                    RowWriter.LockedRow locked =
+                            context.scope().rows().lockRow(table.table(), key, row, targets.get(i).mode, waits.get(i));
+                    if (locked.row() == null) {
+                        return null;
+                    }
+                    if (locked.row() != row) {
+                        newer = newer.clone();
+                        newer[table.keyOutput()] = locked.key();
+                        newer[table.rowOutput()] = locked.row();
+                    }
                 }
             }
-            return true;
+            return newer == values ? values : recheck.apply(values, newer, context);
         }
 
         @Override

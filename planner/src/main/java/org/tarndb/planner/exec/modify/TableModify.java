@@ -24,7 +24,8 @@ import org.tarndb.txn.Upsert;
  * without operators. Expressions use the numbering of {@link ModifyLayout}.
  *
  * @param operators the source, or null for one row without columns. Except for INSERT, its first two columns are the
- *     encoded key and contents of the target row. It does not see the statement's own changes.
+ *     encoded key and contents of the target row. The third column of MERGE is whether there is a source row. It does not see the statement's own changes.
+ * @param recheck null for INSERT
  * @param returning the expression for each of {@code columns}
  */
 public record TableModify(
@@ -33,6 +34,7 @@ public record TableModify(
         @Nullable Plan operators,
         List<Action> actions,
         @Nullable OnConflict onConflict,
+        @Nullable Recheck recheck,
         List<RowExpr> returning,
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
@@ -62,7 +64,7 @@ public record TableModify(
 
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {
-        return new TableModify(Operation.INSERT, target, null, List.of(), null, List.of(), List.of(), List.of());
+        return new TableModify(Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of());
     }
 
     /** Returns whether the statement is a plain insert that may have more than one row. */
@@ -80,6 +82,11 @@ public record TableModify(
                 && actions.get(0).values().stream()
                         .noneMatch(column -> Exprs.isVolatile(column.value().source()))
                 && table.foreignKeys().stream().noneMatch(key -> key.referencedTableId() == table.id());
+    }
+
+    @Override
+    public TableDef table() {
+        return target.table();
     }
 
     @Override

@@ -15,12 +15,15 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.memory.Reservation;
 
 /** One execution of a {@link TableModify}. Not thread-safe. */
 public final class TableWriter {
     private static final int KEY = 0;
     private static final int ROW = 1;
+    private static final int HAS_SOURCE = 2;
 
     private final TableModify plan;
     private final TableDef table;
@@ -53,11 +56,9 @@ public final class TableWriter {
 
     /** Performs the actions for one source row. */
     void process(@Nullable Object[] source) {
-        current.source = source;
-        current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         Reservation outer = context.swapValueMemory(valueMemory);
         try {
-            performActions();
+            performActions(source);
         } finally {
             endRow(outer);
         }
@@ -68,7 +69,9 @@ public final class TableWriter {
         context.swapValueMemory(outer);
     }
 
-    private void performActions() {
+    private void performActions(@Nullable Object[] source) {
+        current.source = source;
+        current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         for (Action action : plan.actions()) {
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
@@ -132,16 +135,54 @@ public final class TableWriter {
 
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
     private void change(Action action, byte[] key, byte[] row) {
-        if (!rows.isModified(table, key)) {
-            if (action.kind() == Action.Kind.DELETE) {
-                rows.delete(table, key, row);
+        byte[] updated = null;
+        LockMode mode = action.kind() == Action.Kind.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE;
+        if (action.kind() == Action.Kind.UPDATE && !rows.isModified(table, key)) {
+            updated = encodeUpdated(action, row);
+            mode = rows.modeToUpdate(table, row, updated);
+        }
+        RowWriter.LockedRow locked = rows.lockRow(table, key, row, mode, LockWait.DEFAULT);
+        if (locked.row() == row) {
+            if (updated == null) {
+                rows.deleteLocked(table, key, row);
             } else {
-                rows.update(table, key, row, encodeUpdated(action, row));
+                rows.updateLocked(table, key, row, updated);
             }
             recordChange();
+        } else if (locked.row() != null || !rows.isModified(table, locked.key())) {
+            recheck(locked);
         } else if (plan.operation() == Operation.MERGE) {
             throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")
                     .withHint("Ensure that not more than one source row matches any one target row.");
+        }
+    }
+
+    /** Processes the current source row again, for a target row that another transaction has changed or deleted. */
+    private void recheck(RowWriter.LockedRow locked) {
+        @Nullable Object[] original = current.source;
+        boolean merge = plan.operation() == Operation.MERGE;
+        boolean hasSource = !merge || Boolean.TRUE.equals(original[HAS_SOURCE]);
+        @Nullable Object[] newer = original.clone();
+        newer[KEY] = locked.key();
+        newer[ROW] = locked.row();
+        if (locked.row() != null) {
+            @Nullable
+            Object[] matched =
+                    hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, context) : null;
+            if (matched != null) {
+                performActions(matched);
+                return;
+            }
+            if (merge) { // NOT MATCHED BY SOURCE
+                newer[HAS_SOURCE] = false;
+                performActions(newer);
+            }
+        }
+        if (merge && hasSource) { // NOT MATCHED BY TARGET
+            @Nullable Object[] unmatched = original.clone();
+            unmatched[KEY] = null;
+            unmatched[ROW] = null;
+            performActions(unmatched);
         }
     }
 

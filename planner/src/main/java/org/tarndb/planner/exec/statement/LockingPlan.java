@@ -6,15 +6,23 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 
-/** The plan for a query that locks rows. It buffers its result, because locks can be taken only while the statement runs. */
+/** The plan for a query that locks rows. */
 public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlType> parameterTypes)
         implements StatementPlan {
-    /** Executes the query and locks its rows. If the statement is restarted, this is called again with a new scope. */
+    /** Executes the query, and locks and buffers all of its rows. If the statement is restarted, this is called again with a new scope. */
     public Rows open(StatementScope scope, StatementContext context) {
         return ResultBuffer.of(operators, columns, context.execution(scope));
+    }
+
+    /** Returns whether the query has a data-modifying statement in WITH. */
+    public boolean writes() {
+        return operators instanceof WithSubPlans root
+                && root.subPlans().stream().anyMatch(SubPlan::isEager);
     }
 
     @Override

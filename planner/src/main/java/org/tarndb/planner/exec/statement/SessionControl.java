@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
@@ -14,7 +13,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
-import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -70,7 +68,10 @@ public interface SessionControl {
      * Acquires all or none of the locks, in order, until the transaction ends. Later statements see the changes of all earlier
      * holders. Throws NO_ACTIVE_TRANSACTION in auto-commit mode.
      */
-    void lock(Map<LockKey, LockMode> locks, boolean nowait);
+    void lock(long tableId, LockMode mode, boolean nowait);
+
+    /** Returns the statement's plan for the version that a scope reads, after locking the plan's target tables. */
+    StatementPlan lockedPlan(StatementScope scope);
 
     /** Runs an action in a subtransaction, which is rolled back if the action fails. */
     void atomically(Runnable action);

@@ -29,7 +29,7 @@ public final class SubPlan implements Plan {
         return plan;
     }
 
-    boolean isEager() {
+    public boolean isEager() {
         return eager;
     }
 

@@ -1,0 +1,164 @@
+package org.tarndb.planner.exec.modify;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.catalog.TableDef;
+
+/**
+ * The evaluation of a plan's output row for newer versions of its locked table rows, at READ COMMITTED. As in
+ * PostgreSQL's EvalPlanQual, the other joined rows stay the same and subqueries keep their read snapshot. Expressions
+ * refer to the row of the FROM clause. Thread-safe.
+ */
+public final class Recheck {
+    /**
+     * A table whose rows are locked.
+     *
+     * @param firstColumn the index of its first column in the FROM row
+     * @param keyOutput the output with the encoded key, which is NULL if an outer join found no row
+     * @param rowOutput the output with the encoded row
+     */
+    public record LockedTable(TableDef table, int firstColumn, int keyOutput, int rowOutput) {
+        private int endColumn() {
+            return firstColumn + table.columns().size() + 2;
+        }
+    }
+
+    /**
+     * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
+     *
+     * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
+     */
+    public record Condition(Expr test, int nullStart, int nullEnd) {
+        public static Condition rejecting(Expr test) {
+            return new Condition(test, 0, 0);
+        }
+    }
+
+    private final int width;
+    private final List<LockedTable> tables;
+    private final List<Condition> conditions = new ArrayList<>();
+    /** The expressions to evaluate again, by output index. */
+    private final Map<Integer, Expr> outputs = new LinkedHashMap<>();
+    /** The output index of each needed FROM column that belongs to no locked table. */
+    private final Map<Integer, Integer> carried = new LinkedHashMap<>();
+    /** Filled on demand, because most plans never meet a changed row. */
+    private final Map<Expr, RowExpr> compiled = new ConcurrentHashMap<>(0);
+
+    /**
+     * Keeps the conditions and outputs that a newer row can affect.
+     *
+     * @param width the number of columns in the FROM row
+     * @param allConditions the conditions, with those of a join before those of an enclosing one
+     * @param addOutput adds a FROM column to the plan's outputs and returns its index there
+     */
+    public Recheck(
+            int width,
+            List<LockedTable> tables,
+            List<Condition> allConditions,
+            List<Expr> allOutputs,
+            ToIntFunction<Expr> addOutput) {
+        this.width = width;
+        this.tables = List.copyOf(tables);
+        BitSet locked = new BitSet();
+        tables.forEach(table -> locked.set(table.firstColumn, table.endColumn()));
+        BitSet changeable = (BitSet) locked.clone();
+        for (Condition condition : allConditions) {
+            for (Expr conjunct : Exprs.conjuncts(condition.test)) {
+                if (columnsOf(conjunct).intersects(changeable)) {
+                    conditions.add(new Condition(conjunct, condition.nullStart, condition.nullEnd));
+                    changeable.set(condition.nullStart, condition.nullEnd);
+                }
+            }
+        }
+        for (int i = 0; i < allOutputs.size(); i++) {
+            Expr output = allOutputs.get(i);
+            if (columnsOf(output).intersects(changeable) || Exprs.isVolatile(output)) {
+                outputs.put(i, output);
+            }
+        }
+        for (Expr expr : expressions()) {
+            Exprs.forEach(expr, part -> {
+                if (part instanceof ColumnRef column && !locked.get(column.index())) {
+                    carried.put(column.index(), addOutput.applyAsInt(column));
+                }
+            });
+        }
+    }
+
+    private static BitSet columnsOf(Expr expr) {
+        BitSet columns = new BitSet();
+        Exprs.collectColumns(expr, columns);
+        return columns;
+    }
+
+    public List<LockedTable> tables() {
+        return tables;
+    }
+
+    /** Returns the expressions, whose subqueries need subplans even if the main plan has turned them into joins. */
+    public List<Expr> expressions() {
+        return Stream.concat(conditions.stream().map(Condition::test), outputs.values().stream())
+                .toList();
+    }
+
+    /**
+     * Returns the output row for the newer table rows, or null if they no longer satisfy the conditions.
+     *
+     * @param original the row that the plan produced
+     * @param newer a copy of that row with the newer encoded keys and rows
+     */
+    @Nullable
+    Object @Nullable [] apply(@Nullable Object[] original, @Nullable Object[] newer, EvaluationContext context) {
+        @Nullable Object[] before = fromRow(original);
+        @Nullable Object[] after = fromRow(newer);
+        for (Condition condition : conditions) {
+            // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
+            if (columnsOf(condition.test).stream().anyMatch(i -> !Objects.deepEquals(before[i], after[i]))
+                    && !compile(condition.test).test(i -> after[i], context)) {
+                if (condition.nullEnd == 0) {
+                    return null;
+                }
+                Arrays.fill(after, condition.nullStart, condition.nullEnd, null);
+            }
+        }
+        @Nullable Object[] result = newer.clone();
+        outputs.forEach((index, expr) -> result[index] = compile(expr).evaluate(i -> after[i], context));
+        return result;
+    }
+
+    private RowExpr compile(Expr expr) {
+        RowExpr found = compiled.get(expr);
+        if (found == null) {
+            found = new RowExpr(expr);
+            compiled.put(expr, found);
+        }
+        return found;
+    }
+
+    private @Nullable Object[] fromRow(@Nullable Object[] values) {
+        @Nullable Object[] from = new @Nullable Object[width];
+        carried.forEach((column, output) -> from[column] = values[output]);
+        for (LockedTable table : tables) {
+            if (values[table.rowOutput] instanceof byte[] row) {
+                @Nullable Object[] decoded = table.table.layout().decode(row);
+                System.arraycopy(decoded, 0, from, table.firstColumn, decoded.length);
+                from[table.endColumn() - 2] = values[table.keyOutput];
+                from[table.endColumn() - 1] = row;
+            }
+        }
+        return from;
+    }
+}

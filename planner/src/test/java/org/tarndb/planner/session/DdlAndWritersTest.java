@@ -1,0 +1,185 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.testkit.Call;
+
+/** Tests the locking rules in which Tarn differs from PostgreSQL. {@link ScheduleScriptTest} covers the others. */
+class DdlAndWritersTest {
+    private final ScheduledDatabase db = new ScheduledDatabase();
+    private final ScheduledDatabase.Connection migration = db.connect();
+    private final ScheduledDatabase.Connection first = db.connect();
+    private final ScheduledDatabase.Connection second = db.connect();
+
+    @BeforeEach
+    void createTable() {
+        migration.run("CREATE TABLE t (id serial PRIMARY KEY, n int)");
+    }
+
+    @AfterEach
+    void close() {
+        db.close();
+    }
+
+    private void advanceMillis(int millis) {
+        for (int elapsed = 0; elapsed < millis; elapsed += 5) {
+            db.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(5));
+            db.scheduler.runUntilIdle();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ALTER TABLE t ADD x int", "CREATE INDEX ON t (n)", "LOCK t", "ALTER SEQUENCE t_id_seq CYCLE"})
+    void waitingDdlLetsWritersPassAnIdleTransaction(String ddl) {
+        first.run("BEGIN");
+        first.run("INSERT INTO t (n) VALUES (1)");
+        migration.run("BEGIN");
+        Call<String> waiting = migration.startBlocked(ddl);
+        Call<String> insert = second.startBlocked("INSERT INTO t (n) VALUES (2)");
+        advanceMillis(10);
+        assertEquals("1", insert.result());
+        advanceMillis(5000);
+        second.run("INSERT INTO t (n) VALUES (3)");
+        first.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        waiting.result();
+        assertEquals("[[3]]", second.run("SELECT count(*) FROM t"));
+    }
+
+    /** Some writer is always open, so the DDL must eventually hold back new ones. */
+    @ParameterizedTest
+    @ValueSource(ints = {20, 400, 3000})
+    void overlappingWritersDoNotStarveDdl(int transactionMillis) {
+        List<ScheduledDatabase.Connection> writers = List.of(first, second);
+        for (ScheduledDatabase.Connection writer : writers) {
+            writer.run("BEGIN");
+            writer.run("INSERT INTO t (n) VALUES (1)");
+            advanceMillis(transactionMillis / 2);
+        }
+        Call<String> alter = migration.startBlocked("ALTER TABLE t ADD x int");
+        for (int turn = 0; !alter.isDone(); turn++) {
+            ScheduledDatabase.Connection writer = writers.get(turn % 2);
+            writer.start("COMMIT");
+            writer.start("BEGIN");
+            writer.start("INSERT INTO t (n) VALUES (1)");
+            advanceMillis(transactionMillis / 2);
+        }
+        alter.result();
+    }
+
+    @Test
+    void cycleThroughWaitingDdlIsNoDeadlock() {
+        migration.run("CREATE TABLE u AS SELECT 1 AS n");
+        first.run("BEGIN");
+        first.run("INSERT INTO t (n) VALUES (1)");
+        second.run("BEGIN");
+        second.run("UPDATE u SET n = 2");
+        Call<String> alter = migration.startBlocked("ALTER TABLE t ADD x int");
+        Call<String> insert = second.startBlocked("INSERT INTO t (n) VALUES (2)");
+        Call<String> update = first.startBlocked("UPDATE u SET n = 3");
+        advanceMillis(10);
+        insert.result();
+        second.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        update.result();
+        first.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        alter.result();
+    }
+
+    @Test
+    void queriesAndOnlineBuildsDoNotWait() {
+        first.run("BEGIN");
+        first.run("SELECT * FROM t");
+        migration.run("BEGIN");
+        migration.run("ALTER TABLE t ADD x int");
+        assertEquals("[]", first.run("SELECT * FROM t"));
+        second.run("CREATE INDEX ON t (n) ONLINE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void migrationNeverCopiesFromOutdatedReadSnapshot(boolean alterComesFirst) {
+        first.run("BEGIN");
+        first.run("INSERT INTO t (n) VALUES (1)");
+        migration.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+        if (!alterComesFirst) {
+            migration.run("SELECT 1");
+        }
+        Call<String> rename = migration.startBlocked("ALTER TABLE t RENAME TO previous");
+        first.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        rename.result();
+        if (alterComesFirst) {
+            assertEquals("1", migration.run("CREATE TABLE t AS TABLE previous"));
+        } else {
+            migration.fails(ErrorCode.SERIALIZATION_FAILURE, "CREATE TABLE t AS TABLE previous");
+        }
+    }
+
+    @Test
+    void writeDoesNotUseTableThatAnotherHasHidden() {
+        migration.run("CREATE SCHEMA app");
+        first.run("SET search_path = app, public");
+        first.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+        first.run("SELECT 1");
+        migration.run("CREATE TABLE app.t (n int)");
+        first.fails(ErrorCode.SCHEMA_CHANGED, "INSERT INTO t (n) VALUES (1)");
+    }
+
+    @Test
+    void explainAnalyzeRunsThePlanForTheNewDefinition() {
+        migration.run("BEGIN");
+        migration.run("ALTER TABLE t ALTER n SET DEFAULT 7");
+        first.run("BEGIN");
+        Call<String> explain = first.startBlocked("EXPLAIN ANALYZE INSERT INTO t DEFAULT VALUES");
+        migration.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        explain.result();
+        assertEquals("[[1, 7]]", first.run("TABLE t"));
+    }
+
+    /** Each wait lets the other connection change a row that the update has yet to reach, and add one more. */
+    @Test
+    void wholeTableUpdateFinishesDespiteEndlessChanges() {
+        migration.run("INSERT INTO t (n) SELECT 0 FROM generate_series(1, 300)");
+        migration.run("CREATE SEQUENCE calls");
+        List<ScheduledDatabase.Connection> writers = List.of(first, second);
+        first.run("BEGIN");
+        first.run("UPDATE t SET n = 10 WHERE id = 1");
+        Call<String> update = migration.startBlocked("UPDATE t SET n = n + 1 WHERE nextval('calls') > 0");
+        for (int id = 2; id <= 300; id++) {
+            assertFalse(update.isDone());
+            ScheduledDatabase.Connection next = writers.get((id - 1) % 2);
+            next.run("BEGIN");
+            next.run("INSERT INTO t (n) VALUES (0)");
+            next.run(id % 3 == 0 ? "DELETE FROM t WHERE id = ?" : "UPDATE t SET n = 10, id = -id WHERE id = ?", id);
+            writers.get(id % 2).run("COMMIT");
+            db.scheduler.runUntilIdle();
+        }
+        second.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        assertEquals("200", update.result());
+        assertEquals("[[0, 299], [11, 200]]", first.run("SELECT n, count(*) FROM t GROUP BY n ORDER BY n"));
+        assertEquals("[[true]]", first.run("SELECT nextval('calls') <= 501"));
+    }
+
+    @Test
+    void rowLimitOfTheClientLimitsLocks() {
+        migration.run("INSERT INTO t (n) VALUES (1), (2)");
+        first.run("BEGIN");
+        first.client.session().setMaxRows(1);
+        assertEquals("[[1]]", first.run("SELECT n FROM t ORDER BY id FOR UPDATE"));
+        assertEquals("[[2]]", second.run("SELECT n FROM t FOR UPDATE SKIP LOCKED"));
+    }
+}

@@ -1,0 +1,195 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A random workload of one migrating connection and three writers with disjoint keys and unique values. The migrations
+ * reuse and swap the names of tables and columns. The SQL is valid on PostgreSQL too.
+ */
+final class MigrationWorkload {
+    private static final int WRITERS = 3;
+    private static final String COLUMNS =
+            "(id int, a text, b text, n int DEFAULT %d, CONSTRAINT k%<d PRIMARY KEY (id))";
+
+    static final List<String> SETUP = List.of(
+            "CREATE TABLE t " + COLUMNS.formatted(1),
+            "CREATE TABLE u " + COLUMNS.formatted(2),
+            "INSERT INTO t (id, a) VALUES (10, 'p'), (11, 'q'), (12, 'r')",
+            "INSERT INTO u (id, a) VALUES (20, 'x'), (21, 'y'), (22, 'z')");
+    static final List<String> TABLES = List.of("t", "u", "previous", "copy");
+
+    /** The statements of one transaction, of which a single one runs in auto-commit mode unless it is in a block. */
+    record Unit(List<String> statements, boolean inBlock) {}
+
+    /** A transaction that has started, with the statements that no savepoint has undone and their outcomes. */
+    static final class Attempt {
+        final List<String> statements = new ArrayList<>();
+        final List<String> outcomes = new ArrayList<>();
+        String failure = "";
+        boolean ended;
+
+        @Override
+        public String toString() {
+            return statements + " -> " + outcomes + " " + failure;
+        }
+    }
+
+    /** The transactions of one connection. After an error, the connection rolls back and starts the next one. */
+    static final class Program {
+        final String isolation;
+        final List<Attempt> attempts = new ArrayList<>();
+        private final List<Unit> units;
+        private int position;
+        private int savepoint;
+
+        Program(String isolation, List<Unit> units) {
+            this.isolation = isolation;
+            this.units = units;
+        }
+
+        boolean isDone() {
+            return attempts.size() == units.size() && current().ended;
+        }
+
+        Attempt current() {
+            return attempts.get(attempts.size() - 1);
+        }
+
+        /** Returns the transaction to which the next step belongs. */
+        Attempt next() {
+            if (attempts.isEmpty() || current().ended) {
+                attempts.add(new Attempt());
+                position = 0;
+            }
+            return current();
+        }
+
+        /** Runs one statement. The connection returns an update count, or an error as {@link Client#outcome} does. */
+        void step(UnaryOperator<String> connection) {
+            Attempt attempt = next();
+            Unit unit = units.get(attempts.size() - 1);
+            if (unit.inBlock && position == 0) {
+                connection.apply("BEGIN");
+            }
+            String sql = position < unit.statements.size() ? unit.statements.get(position++) : "COMMIT";
+            String outcome = connection.apply(sql);
+            if (sql.startsWith("SAVEPOINT")) {
+                savepoint = attempt.statements.size();
+            } else if (sql.startsWith("ROLLBACK TO")) {
+                attempt.statements.subList(savepoint, attempt.statements.size()).clear();
+                attempt.outcomes.subList(savepoint, attempt.outcomes.size()).clear();
+            } else if (!sql.equals("COMMIT")) {
+                attempt.statements.add(sql);
+                attempt.outcomes.add(outcome);
+            }
+            if (outcome.startsWith(Client.ERROR)) {
+                attempt.failure = outcome.substring(Client.ERROR.length());
+                if (unit.inBlock) {
+                    connection.apply("ROLLBACK");
+                }
+            }
+            attempt.ended = !unit.inBlock || sql.equals("COMMIT") || !attempt.failure.isEmpty();
+        }
+    }
+
+    final List<Program> programs = new ArrayList<>();
+    private final Random random;
+    private final boolean readCommitted;
+    private int lastValue = 2;
+
+    MigrationWorkload(Random random, boolean readCommitted) {
+        this.random = random;
+        this.readCommitted = readCommitted;
+        List<Unit> migrations = new ArrayList<>();
+        repeat(2).forEach(i -> migrations.addAll(migration()));
+        programs.add(new Program(isolation(), migrations));
+        for (int writer = 0; writer < WRITERS; writer++) {
+            int owner = writer;
+            programs.add(new Program(
+                    isolation(), repeat(2).mapToObj(i -> writes(owner)).toList()));
+        }
+    }
+
+    private IntStream repeat(int atMost) {
+        return IntStream.rangeClosed(0, random.nextInt(atMost));
+    }
+
+    private String pick(String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private String isolation() {
+        return readCommitted ? "READ COMMITTED" : pick("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");
+    }
+
+    private Unit writes(int owner) {
+        if (random.nextBoolean()) {
+            return new Unit(List.of(write(owner)), false);
+        }
+        List<String> statements = new ArrayList<>();
+        repeat(2).forEach(i -> statements.add(write(owner)));
+        if (random.nextInt(4) == 0) {
+            statements.addAll(
+                    random.nextInt(statements.size() + 1), List.of("SAVEPOINT s", write(owner), "ROLLBACK TO s"));
+        }
+        return new Unit(statements, true);
+    }
+
+    private String write(int owner) {
+        int value = ++lastValue;
+        return pick(
+                        "INSERT INTO $t (id, a) VALUES ($new, 'v$value')",
+                        "INSERT INTO $t (id, b) VALUES ($new, 'v$value')",
+                        "INSERT INTO $t (id, c) VALUES ($new, 'v$value')",
+                        "INSERT INTO $t (id, a) VALUES ($old, 'v$value') ON CONFLICT (id) DO UPDATE SET a = excluded.a",
+                        "UPDATE $t SET a = 'v$value' WHERE id = $old",
+                        "UPDATE $t SET n = n + $value WHERE id % 10 = $owner",
+                        "UPDATE $t SET id = $new WHERE id = $old",
+                        "DELETE FROM $t WHERE id = $old")
+                .replace("$t", pick("t", "t", "u"))
+                .replace("$new", value + "" + owner)
+                .replace("$old", pick("1", "2") + owner)
+                .replace("$value", Integer.toString(value))
+                .replace("$owner", Integer.toString(owner));
+    }
+
+    private List<Unit> migration() {
+        String script = pick(
+                "ALTER TABLE $x RENAME TO previous; CREATE TABLE $x $columns;"
+                        + " INSERT INTO $x SELECT id, a, b, n FROM previous; DROP TABLE previous",
+                "ALTER TABLE $x ADD c text; UPDATE $x SET c = a || '.'; ALTER TABLE $x DROP a;"
+                        + " ALTER TABLE $x RENAME c TO a",
+                "ALTER TABLE $x RENAME TO copy; ALTER TABLE $y RENAME TO $x; ALTER TABLE copy RENAME TO $y",
+                "ALTER TABLE $x RENAME a TO c; ALTER TABLE $x RENAME b TO a; ALTER TABLE $x RENAME c TO b",
+                "ALTER TABLE $x ADD c text DEFAULT 'd$value'; UPDATE $x SET c = a",
+                "ALTER TABLE $x ALTER n SET DEFAULT $value; CREATE INDEX i$value ON $x (n)",
+                "ALTER TABLE $x ALTER n TYPE bigint USING n * 2; ALTER TABLE $x ADD CHECK (id < 90)",
+                "LOCK $x; CREATE TABLE copy $columns; INSERT INTO copy SELECT id, a, b, n FROM $x; DROP TABLE $x;"
+                        + " ALTER TABLE copy RENAME TO $x",
+                // A read snapshot does not show rows that move into a table, on PostgreSQL either.
+                readCommitted
+                        ? "LOCK t, u; INSERT INTO $y (id, a) SELECT id, a FROM $x; TRUNCATE $x"
+                        : "LOCK $x; UPDATE $x SET n = n * 3");
+        String table = pick("t", "t", "u");
+        int value = ++lastValue;
+        List<String> statements = List.of(script.replace("$x", table)
+                .replace("$y", table.equals("t") ? "u" : "t")
+                .replace("$columns", COLUMNS.formatted(value))
+                .replace("$value", Integer.toString(value))
+                .split("; "));
+        if (script.startsWith("LOCK") || random.nextInt(3) > 0) {
+            return List.of(new Unit(statements, true));
+        }
+        // A backfill is serializable with concurrent inserts only under a lock.
+        return statements.stream()
+                .map(sql -> sql.startsWith("UPDATE")
+                        ? new Unit(Stream.of("LOCK " + table, sql).toList(), true)
+                        : new Unit(List.of(sql), false))
+                .toList();
+    }
+}

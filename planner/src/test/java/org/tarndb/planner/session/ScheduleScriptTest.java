@@ -1,0 +1,116 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.txn.TestStorage;
+
+/**
+ * Runs the schedules of several connections in {@code src/test/schedules} on both engines and, in the interop tier, on
+ * PostgreSQL, where {@code -Drecord=true} replaces the expected results.
+ *
+ * <p>An empty line separates schedules, each of which starts with an empty database. A step is a line with the name of a
+ * connection, a colon, and statements separated by semicolons. The lines after it that start with {@code -->} list the
+ * steps that have ended, each with its last outcome unless that is an update count of 0, and whether this step waits.
+ */
+@Tag("both-tiers")
+class ScheduleScriptTest {
+    private static final String RESULT = "--> ";
+
+    static List<Path> scripts() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/schedules"))) {
+            return files.sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void returnsExpectedResults(Path script) throws IOException, SQLException {
+        StringBuilder recorded = new StringBuilder();
+        for (String schedule : Files.readString(script).strip().split("\n\n", -1)) {
+            if (!ExternalPrograms.ENABLED) {
+                assertEquals(schedule, runOnTarn(schedule, TestStorage.MEMORY));
+                assertEquals(schedule, runOnTarn(schedule, TestStorage.LSM_ON_DISK));
+            } else if (Boolean.getBoolean("record")) {
+                recorded.append(runOnPostgres(schedule)).append("\n\n");
+            } else {
+                assertEquals(schedule, runOnPostgres(schedule));
+            }
+        }
+        if (!recorded.isEmpty()) {
+            Files.writeString(script, recorded.toString().strip() + "\n");
+        }
+    }
+
+    private static String runOnPostgres(String schedule) throws SQLException {
+        try (PostgresConnections postgres = new PostgresConnections()) {
+            return run(schedule, (name, step) -> postgres.turn(name, connection -> lastOutcome(step, connection)));
+        }
+    }
+
+    private static String runOnTarn(String schedule, TestStorage storage) {
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(1);
+                InMemoryDatabase db = new InMemoryDatabase(InMemoryDatabase.env(scheduler), storage.options())) {
+            Map<String, Actor> actors = new HashMap<>();
+            Map<String, Client> clients = new HashMap<>();
+            return run(schedule, (name, step) -> {
+                Client client = clients.computeIfAbsent(name, absent -> db.connect());
+                CompletableFuture<String> outcome = new CompletableFuture<>();
+                actors.computeIfAbsent(name, scheduler::actor)
+                        .submit(() -> outcome.complete(lastOutcome(step, client::outcome)));
+                scheduler.runUntilIdle();
+                return outcome;
+            });
+        }
+    }
+
+    private static String lastOutcome(String step, UnaryOperator<String> connection) {
+        String outcome = "";
+        for (String sql : step.split("; ", -1)) {
+            outcome = outcome.startsWith(Client.ERROR) ? outcome : connection.apply(sql);
+        }
+        return outcome;
+    }
+
+    /** Returns the schedule with its actual results. */
+    private static String run(String schedule, BiFunction<String, String, CompletableFuture<String>> connections) {
+        StringBuilder text = new StringBuilder();
+        Map<String, CompletableFuture<String>> running = new TreeMap<>();
+        for (String line :
+                schedule.lines().filter(each -> !each.startsWith(RESULT)).toList()) {
+            text.append(line).append('\n');
+            if (line.startsWith("--")) {
+                continue;
+            }
+            String[] step = line.split(": ", 2);
+            CompletableFuture<String> started = connections.apply(step[0], step[1]);
+            running.put(step[0], started);
+            text.append(started.isDone() ? "" : RESULT + step[0] + " waits\n");
+            for (Map.Entry<String, CompletableFuture<String>> entry : running.entrySet()) {
+                CompletableFuture<String> outcome = entry.getValue();
+                if (outcome.isDone() && (outcome != started || !outcome.join().equals("0"))) {
+                    text.append(RESULT + entry.getKey() + ": " + outcome.join() + "\n");
+                }
+            }
+            running.values().removeIf(CompletableFuture::isDone);
+        }
+        return text.toString().strip();
+    }
+}

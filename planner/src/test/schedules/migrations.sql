@@ -1,0 +1,200 @@
+-- A writer that waits during a rename, copy and drop writes to the new table.
+a: CREATE TABLE fare (id int PRIMARY KEY); INSERT INTO fare VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE fare RENAME TO old; CREATE TABLE fare (id bigint); INSERT INTO fare SELECT * FROM old
+--> a: 1
+b: INSERT INTO fare VALUES (2)
+--> b waits
+a: DROP TABLE old; COMMIT
+--> b: 1
+a: SELECT id FROM fare ORDER BY id
+--> a: [[1], [2]]
+
+-- The writer does not keep its lock on the table that has lost the name.
+a: CREATE TABLE fare (id int PRIMARY KEY); INSERT INTO fare VALUES (1)
+--> a: 1
+a: BEGIN; LOCK fare; CREATE TABLE copy AS TABLE fare; ALTER TABLE fare RENAME TO old; ALTER TABLE copy RENAME TO fare
+b: BEGIN; INSERT INTO fare VALUES (2)
+--> b waits
+c: BEGIN; LOCK fare IN ROW SHARE MODE
+--> c waits
+a: COMMIT
+--> b: 1
+--> c: 0
+a: DROP TABLE old
+b: COMMIT
+c: COMMIT
+a: SELECT id FROM fare ORDER BY id
+--> a: [[1], [2]]
+
+-- An insert keeps its value while a column is replaced.
+a: CREATE TABLE fare (id int PRIMARY KEY, cents text); INSERT INTO fare VALUES (1, '10')
+--> a: 1
+a: BEGIN; ALTER TABLE fare ADD c2 int; UPDATE fare SET c2 = cents::int
+--> a: 1
+b: INSERT INTO fare (id, cents) VALUES (2, '20')
+--> b waits
+a: ALTER TABLE fare DROP cents; ALTER TABLE fare RENAME c2 TO cents; COMMIT
+--> b: 1
+a: SELECT id, cents + 1 FROM fare ORDER BY id
+--> a: [[1, 11], [2, 21]]
+
+-- Steps in auto-commit mode wait for an open writer.
+a: CREATE TABLE fare (id int PRIMARY KEY, cents text)
+b: BEGIN; INSERT INTO fare VALUES (2, '20')
+--> b: 1
+a: ALTER TABLE fare ADD c2 int; UPDATE fare SET c2 = cents::int; ALTER TABLE fare DROP cents
+--> a waits
+b: INSERT INTO fare VALUES (3, '30'); COMMIT
+--> a: 0
+a: SELECT * FROM fare ORDER BY id
+--> a: [[2, 20], [3, 30]]
+
+-- An open writer can alter the table while other DDL waits for it.
+a: CREATE TABLE t (id int)
+b: BEGIN; INSERT INTO t VALUES (1)
+--> b: 1
+a: ALTER TABLE t ADD x int DEFAULT 1
+--> a waits
+b: ALTER TABLE t ADD y int DEFAULT 2; COMMIT
+--> a: 0
+a: TABLE t
+--> a: [[1, 2, 1]]
+
+-- An upsert waits for ADD COLUMN and its backfill.
+a: CREATE TABLE tally (id int PRIMARY KEY, n int); INSERT INTO tally VALUES (1, 1)
+--> a: 1
+b: BEGIN; SELECT 1
+--> b: [[1]]
+a: BEGIN; ALTER TABLE tally ADD cap int; UPDATE tally SET cap = 77
+--> a: 1
+b: INSERT INTO tally (id, n) VALUES (1, 5) ON CONFLICT (id) DO UPDATE SET n = excluded.n
+--> b waits
+a: COMMIT
+--> b: 1
+b: TABLE tally
+--> b: [[1, 5, 77]]
+
+-- A statement can name a column that the migration is about to commit.
+a: CREATE TABLE t (id int)
+a: BEGIN; ALTER TABLE t ADD x int
+b: INSERT INTO t (id, x) VALUES (1, 2) RETURNING *
+--> b waits
+a: COMMIT
+--> b: [[1, 2]]
+
+-- DROP and CREATE.
+a: CREATE TABLE fare (id int PRIMARY KEY)
+a: BEGIN; DROP TABLE fare; CREATE TABLE fare (id bigint)
+b: BEGIN; INSERT INTO fare VALUES (2)
+--> b waits
+a: COMMIT
+--> b: 1
+b: COMMIT
+a: BEGIN; DROP TABLE fare
+b: BEGIN; DELETE FROM fare
+--> b waits
+a: COMMIT
+--> b: error 42P01
+
+-- Statements lock their targets before they read, even if no row matches.
+a: CREATE TABLE fare (id int PRIMARY KEY, n int)
+a: BEGIN; LOCK fare; INSERT INTO fare VALUES (1, 0)
+--> a: 1
+b: UPDATE fare SET n = 5
+--> b waits
+a: COMMIT
+--> b: 1
+a: BEGIN; LOCK fare; INSERT INTO fare SELECT max(id) + 1 FROM fare
+--> a: 1
+b: INSERT INTO fare SELECT max(id) + 1 FROM fare RETURNING id
+--> b waits
+a: COMMIT
+--> b: [[3]]
+a: BEGIN; TRUNCATE fare; INSERT INTO fare VALUES (7, 7)
+--> a: 1
+b: SELECT * FROM fare WHERE id = 7 FOR SHARE
+--> b waits
+a: COMMIT
+--> b: [[7, 7]]
+a: BEGIN; LOCK fare IN SHARE MODE; INSERT INTO fare VALUES (8, 8)
+--> a: 1
+b: WITH gone AS (DELETE FROM fare WHERE id = 8 RETURNING n) SELECT * FROM gone
+--> b waits
+a: COMMIT
+--> b: [[8]]
+
+-- A waiting insert uses the new default, and draws from a sequence only once.
+a: CREATE TABLE fare (id serial, n int DEFAULT 1)
+a: BEGIN; ALTER TABLE fare ALTER n SET DEFAULT 2; CREATE INDEX ON fare (n)
+b: INSERT INTO fare DEFAULT VALUES RETURNING *
+--> b waits
+a: COMMIT
+--> b: [[1, 2]]
+
+-- Rolling back to a savepoint releases the lock of ALTER TABLE, but not the writer's own.
+a: CREATE TABLE t (id int)
+a: BEGIN; INSERT INTO t VALUES (1); SAVEPOINT s; ALTER TABLE t ADD x int
+b: INSERT INTO t VALUES (2)
+--> b waits
+a: ROLLBACK TO s
+--> b: 1
+b: ALTER TABLE t ADD y int
+--> b waits
+a: COMMIT
+--> b: 0
+
+-- Comments and renamed indexes do not block writers.
+a: CREATE TABLE t (id int); CREATE INDEX i ON t (id)
+b: BEGIN; INSERT INTO t VALUES (1)
+--> b: 1
+a: BEGIN; COMMENT ON TABLE t IS 'x'; COMMENT ON COLUMN t.id IS 'y'; ALTER INDEX i RENAME TO j
+b: INSERT INTO t VALUES (2); COMMIT
+a: COMMIT
+
+-- Sequence DDL and the users of the sequence exclude each other.
+a: CREATE SEQUENCE s
+b: BEGIN; SELECT nextval('s')
+--> b: [[1]]
+a: BEGIN; ALTER SEQUENCE s RESTART 100
+--> a waits
+b: SELECT nextval('s'); COMMIT
+--> a: 0
+b: SELECT nextval('s')
+--> b waits
+a: COMMIT
+--> b: [[100]]
+a: BEGIN; ALTER SEQUENCE s MAXVALUE 200
+b: SELECT setval('s', 201)
+--> b waits
+a: COMMIT
+--> b: error 22003
+
+-- A locked parent table gains no children, but building an index on it admits them.
+a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (hive int REFERENCES hive ON DELETE CASCADE)
+a: INSERT INTO hive VALUES (6), (7)
+--> a: 2
+a: BEGIN; CREATE INDEX ON hive (id)
+b: INSERT INTO bee VALUES (7)
+--> b: 1
+a: LOCK hive
+b: INSERT INTO bee VALUES (6)
+--> b waits
+a: DELETE FROM hive WHERE id NOT IN (SELECT hive FROM bee); COMMIT
+--> b: error 23503
+
+-- A cascade waits for a migration of the child table. An update of other columns does not.
+a: CREATE TABLE hive (id int PRIMARY KEY, n int); INSERT INTO hive VALUES (6, 0)
+--> a: 1
+a: CREATE TABLE bee (x int, hive int REFERENCES hive ON DELETE SET NULL); INSERT INTO bee VALUES (1, 6)
+--> a: 1
+a: BEGIN; ALTER TABLE bee DROP x; ALTER TABLE bee ADD y int; UPDATE bee SET y = 3
+--> a: 1
+b: UPDATE hive SET n = 1
+--> b: 1
+b: DELETE FROM hive
+--> b waits
+a: COMMIT
+--> b: 1
+a: TABLE bee
+--> a: [[null, 3]]

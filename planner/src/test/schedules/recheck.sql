@@ -1,0 +1,151 @@
+-- Only the changed row is evaluated again. Rows that have come to match are not seen.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 10), (2, 20), (3, 20)
+--> a: 3
+a: BEGIN; UPDATE t SET n = n + 10 WHERE id < 3; UPDATE t SET n = 21 WHERE id = 3; INSERT INTO t VALUES (4, 20)
+--> a: 1
+b: UPDATE t SET n = n * 2 WHERE n BETWEEN 20 AND 25 RETURNING id, old.n, new.n
+--> b waits
+a: COMMIT
+--> b: [[3, 21, 42]]
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 20], [2, 30], [3, 42], [4, 20]]
+
+-- The rows before the changed one draw from a sequence once.
+a: CREATE SEQUENCE s; CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)
+--> a: 4
+a: BEGIN; UPDATE t SET n = 100 WHERE id = 2; DELETE FROM t WHERE id = 3
+--> a: 1
+b: UPDATE t SET n = n + nextval('s')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 1], [2, 103], [4, 5]]
+
+-- Updates follow rows to their new primary keys, through shifts, swaps and several transactions.
+a: CREATE TABLE t (id int PRIMARY KEY, name text, n int); INSERT INTO t VALUES (1, 'x', 0), (2, 'y', 0), (3, 'z', 0)
+--> a: 3
+c: BEGIN; UPDATE t SET n = 10 WHERE id = 1
+--> c: 1
+b: UPDATE t SET n = n + id WHERE name <> 'q'
+--> b waits
+a: UPDATE t SET id = 9 WHERE id = 2; UPDATE t SET id = 2 WHERE id = 3
+--> a: 1
+a: BEGIN; UPDATE t SET id = 3 WHERE id = 9; SAVEPOINT s; UPDATE t SET id = 8 WHERE id = 2; ROLLBACK TO s; COMMIT
+c: UPDATE t SET id = 7 WHERE id = 1; COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id
+--> a: [[2, z, 2], [3, y, 3], [7, x, 17]]
+
+-- A condition on the key fails after a move, and the old key is free.
+a: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; UPDATE t SET id = 2
+--> a: 1
+b: BEGIN; DELETE FROM t WHERE id = 1
+--> b waits
+a: COMMIT
+--> b: 0
+a: INSERT INTO t VALUES (1)
+--> a: 1
+
+-- A row that was deleted and inserted again is another row.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0)
+--> a: 1
+a: BEGIN; DELETE FROM t; INSERT INTO t VALUES (1, 5)
+--> a: 1
+b: UPDATE t SET n = n + 1
+--> b waits
+a: COMMIT
+--> b: 0
+a: TABLE t
+--> a: [[1, 5]]
+
+-- Joined rows stay the same, and subqueries keep their read snapshot.
+a: CREATE TABLE t (id int PRIMARY KEY, k int, n int); INSERT INTO t VALUES (1, 1, 0), (2, 2, 0)
+--> a: 2
+a: CREATE TABLE s (k int, v int); INSERT INTO s VALUES (1, 10), (2, 20)
+--> a: 2
+a: BEGIN; UPDATE t SET n = 1, k = 1; UPDATE s SET v = -v
+--> a: 2
+b: UPDATE t SET n = n + s.v + (SELECT sum(v) FROM s x WHERE x.k >= t.k) FROM s WHERE s.k = t.k RETURNING t.*, s.v
+--> b waits
+a: COMMIT
+--> b: [[1, 1, 41, 10]]
+a: BEGIN; UPDATE t SET k = id * id; DELETE FROM s
+--> a: 2
+b: DELETE FROM t WHERE EXISTS (SELECT FROM s WHERE s.k = t.k) RETURNING id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+
+-- Locking queries return the newest version, in the old order. A failed outer join condition produces NULL.
+a: CREATE TABLE t (id int PRIMARY KEY, k int); INSERT INTO t VALUES (1, 1), (2, 2), (3, 3)
+--> a: 3
+a: CREATE TABLE s (k int NOT NULL, v int NOT NULL); INSERT INTO s VALUES (1, 10), (2, 20), (3, 30)
+--> a: 3
+a: BEGIN; UPDATE t SET k = 9 WHERE id = 1
+--> a: 1
+b: SELECT id, k + 1 FROM t ORDER BY k LIMIT 2 FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[1, 10], [2, 3]]
+a: BEGIN; UPDATE t SET k = 3 WHERE id = 2
+--> a: 1
+b: SELECT id, t.k, v, coalesce(v, -1) FROM t LEFT JOIN s ON s.k = t.k ORDER BY id FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: [[1, 9, null, -1], [2, 3, null, -1], [3, 3, 30, 30]]
+a: BEGIN; UPDATE t SET k = 1 WHERE id = 2; UPDATE s SET v = 31 WHERE k = 3
+--> a: 1
+b: SELECT id, v FROM s JOIN t USING (k) ORDER BY id FOR SHARE
+--> b waits
+a: COMMIT
+--> b: [[3, 31]]
+
+-- The next row takes the place of one that no longer matches.
+a: CREATE TABLE job (id int PRIMARY KEY, state text); INSERT INTO job VALUES (1, 'new'), (2, 'new'), (3, 'new')
+--> a: 3
+a: BEGIN; UPDATE job SET state = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE job SET state = 'b' WHERE id = (SELECT id FROM job WHERE state = 'new' ORDER BY id LIMIT 1 FOR UPDATE) RETURNING id
+--> b waits
+a: COMMIT
+--> b: [[2]]
+a: BEGIN; UPDATE job SET state = 'newer' WHERE id = 3
+--> a: 1
+b: DELETE FROM job WHERE id IN (SELECT id FROM job WHERE state LIKE 'new%' LIMIT 1 FOR UPDATE) RETURNING *
+--> b waits
+a: COMMIT
+--> b: [[3, newer]]
+
+-- MERGE chooses its action again.
+a: CREATE TABLE t (id int PRIMARY KEY, k int, n int); INSERT INTO t VALUES (1, 1, 0), (2, 2, 0), (3, 3, 0), (4, 4, 0)
+--> a: 4
+a: CREATE VIEW s AS SELECT k FROM generate_series(1, 3) k
+a: BEGIN; UPDATE t SET n = 5 WHERE id IN (1, 4); DELETE FROM t WHERE id = 2; UPDATE t SET k = 7 WHERE id = 3
+--> a: 1
+b: MERGE INTO t USING s ON t.k = s.k WHEN MATCHED AND n = 0 THEN DELETE WHEN MATCHED THEN UPDATE SET n = n + 1 WHEN NOT MATCHED THEN INSERT VALUES (s.k + 10, s.k, -1) WHEN NOT MATCHED BY SOURCE THEN UPDATE SET n = n + 100
+--> b waits
+a: COMMIT
+--> b: 5
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 1, 6], [3, 7, 100], [4, 4, 105], [12, 2, -1], [13, 3, -1]]
+a: BEGIN; DELETE FROM t WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING s ON t.k = s.k WHEN MATCHED THEN UPDATE SET n = 0
+--> b waits
+a: COMMIT
+--> b: 2
+
+-- The newest version can have a label that did not exist when the statement started.
+a: CREATE TYPE mood AS ENUM ('sad'); CREATE TABLE t (m mood, n int); INSERT INTO t VALUES ('sad', 0)
+--> a: 1
+a: BEGIN; UPDATE t SET n = 1
+--> a: 1
+c: ALTER TYPE mood ADD VALUE 'ok'
+b: UPDATE t SET n = n + 1 RETURNING m::text, n
+--> b waits
+c: ALTER TYPE mood ADD VALUE 'glad'
+a: UPDATE t SET m = 'glad'; COMMIT
+--> b: [[glad, 2]]

@@ -1,0 +1,158 @@
+-- FOR KEY SHARE blocks only deletions and changes to keys.
+a: CREATE TABLE t (id int PRIMARY KEY, u int UNIQUE, n int); INSERT INTO t VALUES (1, 1, 1)
+--> a: 1
+a: BEGIN; SELECT n FROM t FOR KEY SHARE
+--> a: [[1]]
+b: UPDATE t SET n = 2, u = 1, id = 1
+--> b: 1
+b: SELECT n FROM t FOR NO KEY UPDATE NOWAIT
+--> b: [[2]]
+b: SELECT n FROM t FOR SHARE NOWAIT
+--> b: [[2]]
+b: SELECT n FROM t FOR UPDATE NOWAIT
+--> b: error 55P03
+b: UPDATE t SET u = 2
+--> b waits
+a: UPDATE t SET n = n + 1; COMMIT
+--> b: 1
+a: BEGIN; SELECT * FROM t FOR KEY SHARE
+--> a: [[1, 2, 3]]
+b: DELETE FROM t
+--> b waits
+a: COMMIT
+--> b: 1
+
+-- The conflicts of FOR SHARE and FOR NO KEY UPDATE. The strongest clause applies.
+a: CREATE TABLE t (n int); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; SELECT n FROM t FOR SHARE
+--> a: [[1]]
+b: SELECT n FROM t FOR SHARE NOWAIT
+--> b: [[1]]
+b: SELECT n FROM t FOR NO KEY UPDATE SKIP LOCKED
+--> b: []
+a: SELECT n FROM t FOR KEY SHARE FOR NO KEY UPDATE
+--> a: [[1]]
+b: SELECT n FROM t FOR KEY SHARE NOWAIT
+--> b: [[1]]
+b: SELECT n FROM t FOR SHARE NOWAIT
+--> b: error 55P03
+a: SAVEPOINT s; SELECT n FROM t FOR UPDATE
+--> a: [[1]]
+b: SELECT n FROM t FOR KEY SHARE
+--> b waits
+a: ROLLBACK TO s
+--> b: [[1]]
+
+-- FOR KEY SHARE ignores updates of other columns, also at REPEATABLE READ.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1)
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT n FROM t
+--> b: [[1]]
+a: UPDATE t SET n = 2
+--> a: 1
+b: SELECT n FROM t FOR KEY SHARE
+--> b: [[1]]
+b: SELECT n FROM t FOR SHARE
+--> b: error 40001
+
+-- A parent that is locked FOR UPDATE gains no child. FOR NO KEY UPDATE admits children.
+a: CREATE TABLE hive (id int PRIMARY KEY, code int UNIQUE); INSERT INTO hive VALUES (6, 60)
+--> a: 1
+a: CREATE TABLE bee (hive int REFERENCES hive ON DELETE CASCADE, code int REFERENCES hive (code) ON DELETE CASCADE)
+a: BEGIN; SELECT id FROM hive FOR NO KEY UPDATE
+--> a: [[6]]
+b: INSERT INTO bee VALUES (6, 60)
+--> b: 1
+a: SELECT id FROM hive FOR UPDATE
+--> a: [[6]]
+b: INSERT INTO bee VALUES (6, NULL)
+--> b waits
+c: INSERT INTO bee VALUES (NULL, 60)
+--> c waits
+a: DELETE FROM hive; COMMIT
+--> b: error 23503
+--> c: error 23503
+
+-- A transaction that has added a child can update the parent while a deletion waits.
+a: CREATE TABLE hive (id int PRIMARY KEY, bees int); CREATE TABLE bee (hive int REFERENCES hive)
+a: INSERT INTO hive VALUES (6, 0)
+--> a: 1
+a: BEGIN; INSERT INTO bee VALUES (6)
+--> a: 1
+b: DELETE FROM hive
+--> b waits
+a: UPDATE hive SET bees = 1; COMMIT
+--> b: error 23503
+
+-- Foreign key checks do not wait for an uncommitted parent, or for an update of the child.
+a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (hive int REFERENCES hive)
+a: INSERT INTO hive VALUES (1); INSERT INTO bee VALUES (1)
+--> a: 1
+a: BEGIN; INSERT INTO hive VALUES (2); UPDATE bee SET hive = 2
+--> a: 1
+b: INSERT INTO bee VALUES (2)
+--> b: error 23503
+b: DELETE FROM hive WHERE id = 1
+--> b: error 23503
+
+-- A cascade reaches a child whose primary key changes meanwhile.
+a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (id int PRIMARY KEY, hive int REFERENCES hive ON DELETE CASCADE)
+a: INSERT INTO hive VALUES (1); INSERT INTO bee VALUES (1, 1)
+--> a: 1
+a: BEGIN; UPDATE bee SET id = 2
+--> a: 1
+b: DELETE FROM hive
+--> b waits
+a: COMMIT
+--> b: 1
+a: TABLE bee
+--> a: []
+
+-- ON CONFLICT DO NOTHING waits for a change, but not for a lock.
+a: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; SELECT id FROM t FOR UPDATE
+--> a: [[1]]
+b: INSERT INTO t VALUES (1) ON CONFLICT DO NOTHING
+a: UPDATE t SET id = 1
+--> a: 1
+b: INSERT INTO t VALUES (1) ON CONFLICT DO NOTHING
+--> b waits
+a: DELETE FROM t; COMMIT
+--> b: 1
+
+-- A plain insert of a duplicate key does not wait for a lock either.
+a: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; SELECT id FROM t FOR UPDATE
+--> a: [[1]]
+b: INSERT INTO t VALUES (1)
+--> b: error 23505
+a: DELETE FROM t
+--> a: 1
+b: INSERT INTO t VALUES (1)
+--> b waits
+a: COMMIT
+--> b: 1
+
+-- A cursor locks each row when it is fetched, and rechecks it then.
+a: CREATE TABLE chore (id int PRIMARY KEY, done int); INSERT INTO chore SELECT i, 0 FROM generate_series(1, 5) i
+--> a: 5
+a: BEGIN; DECLARE mine CURSOR FOR SELECT * FROM chore WHERE done < 2 ORDER BY id FOR UPDATE SKIP LOCKED
+b: SELECT id FROM chore ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED
+--> b: [[1]]
+a: FETCH 1 FROM mine
+--> a: [[1, 0]]
+b: SELECT id FROM chore ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED
+--> b: [[2]]
+b: UPDATE chore SET done = id - 1 WHERE id IN (2, 3)
+--> b: 2
+a: UPDATE chore SET done = 1 WHERE id = 4
+--> a: 1
+a: FETCH ALL FROM mine
+--> a: [[2, 1], [5, 0]]
+b: SELECT id FROM chore ORDER BY id FOR UPDATE SKIP LOCKED
+--> b: []
+a: DECLARE held CURSOR WITH HOLD FOR SELECT * FROM chore FOR UPDATE
+--> a: error 0A000

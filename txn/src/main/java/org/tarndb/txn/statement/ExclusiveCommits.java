@@ -1,0 +1,50 @@
+package org.tarndb.txn.statement;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.tarndb.txn.commit.CommitPipeline;
+
+/**
+ * The recent commits of transactions that excluded the writers of a table. A statement chooses its read version before
+ * it locks its target tables, and uses this class to find out whether that version is too old (rule S3). Thread-safe.
+ */
+public final class ExclusiveCommits {
+    private final CommitPipeline pipeline;
+    private volatile long highestCsn;
+
+    /** The newest such commit by table ID. Confirmed commits may be missing. */
+    @GuardedBy("this")
+    private final Map<Long, Long> csns = new HashMap<>();
+
+    ExclusiveCommits(CommitPipeline pipeline) {
+        this.pipeline = pipeline;
+    }
+
+    /** Records a prepared commit. The caller must still hold the locks on the tables. */
+    synchronized void add(Set<Long> tableIds, long csn) {
+        long confirmedCsn = pipeline.confirmed().csn();
+        csns.values().removeIf(earlier -> earlier <= confirmedCsn);
+        tableIds.forEach(id -> csns.put(id, csn));
+        highestCsn = Math.max(highestCsn, csn);
+    }
+
+    /** Records that any confirmed commit may have been made under a lock that the caller is about to release. */
+    public void addConfirmed() {
+        add(Set.of(), pipeline.confirmed().csn());
+    }
+
+    /** Returns the CSN that a read version must have reached if its statement has just locked a table. */
+    long requiredCsn(long tableId, long readCsn) {
+        if (highestCsn <= readCsn) {
+            return readCsn;
+        }
+        synchronized (this) {
+            // The tip is older than a commit that has been rolled back.
+            long prepared =
+                    Math.min(csns.getOrDefault(tableId, 0L), pipeline.tip().csn());
+            return Math.max(prepared, pipeline.confirmed().csn());
+        }
+    }
+}
