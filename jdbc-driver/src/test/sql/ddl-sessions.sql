@@ -144,7 +144,7 @@ SELECT timestamptz '2020-01-01 00:00Z'::text;
 SET TIME ZONE 'nowhere';
 --> ERROR 22023
 RESET ALL;
-SHOW lock_timeout;
+SHOW statement_timeout;
 --> 0
 
 -- Temporary objects

@@ -321,6 +321,11 @@ public final class Database implements AutoCloseable {
         return runtime.metrics;
     }
 
+    /** Returns the lock timeout of the sessions that set none. */
+    public long lockTimeoutNanos() {
+        return runtime.context.lockTimeoutNanos;
+    }
+
     /** Creates the holder of a new session's advisory and table locks. */
     public SessionLocks newSessionLocks() {
         return new SessionLocks(runtime.context, lastSessionId.incrementAndGet());

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -64,6 +65,8 @@ public final class RowWriter {
     /** The rows of a bulk insert that are not in the write set yet. */
     private WriteSet.@Nullable Editor bulk;
 
+    private @Nullable TableDef bulkTable;
+
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
         this.view = view;
@@ -111,10 +114,28 @@ public final class RowWriter {
     /** Declares that the statement, until {@link #endBulkInsert}, only calls {@link #insert}, for one table, so that writes can be batched. */
     public void beginBulkInsert(TableDef table) {
         bulk = transaction.changes().writeSet().edit(table.id());
+        bulkTable = table;
+    }
+
+    /**
+     * Runs a data-modifying statement in WITH, possibly in the middle of another part's bulk insert. Each part sees the
+     * keys that the others have written.
+     */
+    public <R> R runPart(Supplier<R> part) {
+        TableDef interrupted = bulk == null ? null : bulkTable;
+        endBulkInsert();
+        reinsertMovedRows();
+        R result = part.get();
+        endBulkInsert();
+        reinsertMovedRows();
+        if (interrupted != null) {
+            beginBulkInsert(interrupted);
+        }
+        return result;
     }
 
     /** Ends a bulk insert, if there is one, so that other operations can follow. */
-    public void endBulkInsert() {
+    void endBulkInsert() {
         WriteSet.Editor rows = bulk;
         bulk = null;
         if (rows != null && rows.addedBytes() > 0) {

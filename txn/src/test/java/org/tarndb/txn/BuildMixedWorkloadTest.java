@@ -77,6 +77,7 @@ class BuildMixedWorkloadTest {
 
     private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
+            ErrorCode.RESTRICT_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
             ErrorCode.SCHEMA_CHANGED,

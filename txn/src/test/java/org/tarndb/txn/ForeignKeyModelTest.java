@@ -29,6 +29,7 @@ class ForeignKeyModelTest {
     /** The errors that this workload can legitimately cause. */
     private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
+            ErrorCode.RESTRICT_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
             ErrorCode.DEPENDENCY_ROLLED_BACK,

@@ -42,6 +42,7 @@ class OnlineForeignKeyModelTest {
 
     private static final Set<ErrorCode> EXPECTED_ERRORS = EnumSet.of(
             ErrorCode.FOREIGN_KEY_VIOLATION,
+            ErrorCode.RESTRICT_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.SERIALIZATION_FAILURE,
             ErrorCode.DEPENDENCY_ROLLED_BACK,

@@ -43,6 +43,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     public AlterTableAction visitAddConstraint(TarnParser.AddConstraintContext context) {
         return new AlterTableAction.AddConstraint(
                 builders.constraints.ofTable(context.tableConstraint()),
+                context.tableConstraint().VALID() != null,
                 builders.statements.online(context.onlineClause()),
                 source.position(context));
     }

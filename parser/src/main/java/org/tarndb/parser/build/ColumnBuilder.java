@@ -24,6 +24,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     private @Nullable Expression defaultValue;
     private @Nullable Identity identity;
     private @Nullable Expression generatedAs;
+    private boolean stored;
     private Nullability nullability = Nullability.UNSPECIFIED;
 
     private ColumnBuilder(AstBuilder builders, Identifier name) {
@@ -41,6 +42,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 column.nullability,
                 column.identity,
                 column.generatedAs,
+                column.stored,
                 column.constraints,
                 builders.source.position(context));
     }
@@ -66,6 +68,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     public @Nullable Void visitGeneratedOption(TarnParser.GeneratedOptionContext context) {
         rejectDuplicate(generatedAs == null, context, "GENERATED");
         generatedAs = builders.expressions.expression(context.expression());
+        stored = context.STORED() != null;
         return null;
     }
 

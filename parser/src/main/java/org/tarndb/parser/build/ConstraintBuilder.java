@@ -32,6 +32,9 @@ final class ConstraintBuilder {
         Position position = builders.source.position(context);
         ConstraintBodyContext body = context.constraintBody();
         List<Identifier> columns = builders.names.list(body.identifierList());
+        if (context.VALID() != null && (body.PRIMARY() != null || body.UNIQUE() != null)) {
+            throw builders.source.unsupported(context, "NOT VALID on a primary key or unique constraint");
+        }
         requireImmediate(body.deferrability());
         if (body.PRIMARY() != null) {
             return new TableConstraint.PrimaryKey(name, columns, position);

@@ -3,6 +3,7 @@ package org.tarndb.parser.build;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
@@ -13,7 +14,7 @@ import org.tarndb.parser.grammar.TarnParser.IdentifierListContext;
 import org.tarndb.parser.grammar.TarnParser.QualifiedNameContext;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** Builder for identifiers. Unquoted identifiers fold to lower case, as in PostgreSQL. */
+/** Builder for identifiers. Unquoted identifiers fold to lower case and long ones are truncated, as in PostgreSQL. */
 final class NameBuilder {
 
     private final SourceText source;
@@ -30,13 +31,13 @@ final class NameBuilder {
     Identifier identifier(Token token) {
         String text = token.getText();
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
-            return new Identifier(fold(text), false, source.position(token));
+            return new Identifier(Identifiers.truncate(Identifiers.fold(text)), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {
             throw source.error(token, "zero-length delimited identifier", "Use single quotes for an empty string.");
         }
-        return new Identifier(unquoted, true, source.position(token));
+        return new Identifier(Identifiers.truncate(unquoted), true, source.position(token));
     }
 
     @Nullable
@@ -80,14 +81,5 @@ final class NameBuilder {
         boolean keyword =
                 Keywords.isKeyword(Tokenizer.lexer(last.text()).nextToken().getType());
         return QualifiedName.of(new Identifier(last.text(), last.quoted() || keyword, name.position()));
-    }
-
-    /** Converts only ASCII letters to lower case, as PostgreSQL does in a UTF-8 database. */
-    private static String fold(String name) {
-        char[] folded = name.toCharArray();
-        for (int i = 0; i < folded.length; i++) {
-            folded[i] = folded[i] <= 'Z' ? Character.toLowerCase(folded[i]) : folded[i];
-        }
-        return new String(folded);
     }
 }

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
@@ -109,7 +108,7 @@ final class SqlBuffer {
     }
 
     SqlBuffer expression(Expression expression) {
-        return (expression instanceof FunctionCall call ? rewriter.call(call) : expression).accept(expressions);
+        return rewriter.expression(expression).accept(expressions);
     }
 
     /** Appends an expression, in parentheses if its precedence is lower than {@code precedence}. */

@@ -2,6 +2,7 @@ package org.tarndb.parser.print;
 
 import java.util.List;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -24,6 +25,11 @@ public interface SqlRewriter {
 
     default TypeName type(TypeName type) {
         return type;
+    }
+
+    /** Returns the expression to print instead of another, which must not have a lower precedence. */
+    default Expression expression(Expression expression) {
+        return expression instanceof FunctionCall call ? call(call) : expression;
     }
 
     default FunctionCall call(FunctionCall call) {

@@ -311,6 +311,7 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
         if (action instanceof AlterTableAction.AddConstraint add) {
             out.add("ADD ");
             columns.tableConstraint(add.constraint());
+            out.addIf(add.notValid(), " NOT VALID");
             return online(add.online());
         }
         if (action instanceof AlterTableAction.DropConstraint drop) {

@@ -31,7 +31,7 @@ public final class Coercer {
     private static final List<String> RELATIVE_DAYS = List.of("yesterday", "today", "tomorrow");
 
     private final ParameterTypes parameters;
-    private final IdentityHashMap<Object, SqlType> enumLiterals = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Object, SqlType> localTimeLiterals = new IdentityHashMap<>(0);
 
     Coercer(ParameterTypes parameters) {
@@ -68,8 +68,8 @@ public final class Coercer {
 
     /** Parses a literal. Plans are shared between sessions, so a value that depends on the time zone is parsed again later. */
     private Expr parse(@Nullable Object text, SqlType type) {
-        if (text != null && type.baseType().kind() == TypeKind.ENUM) {
-            enumLiterals.put(text, type);
+        if (text != null) {
+            literalTypes.put(text, type);
         }
         Expr relative = text != null && (type.kind().isDateTime() || type.kind() == TypeKind.TIME)
                 ? relativeTime((String) text)
@@ -108,12 +108,12 @@ public final class Coercer {
     }
 
     /**
-     * Returns the enum or enum array type that a literal was given, or null.
+     * Returns the type that an untyped literal was given, or null.
      *
      * @param literal the string instance in the syntax tree, which tells literals with the same text apart
      */
-    public @Nullable SqlType enumTypeOf(String literal) {
-        return enumLiterals.get(literal);
+    public @Nullable SqlType typeOf(String literal) {
+        return literalTypes.get(literal);
     }
 
     /** Treats an untyped literal or parameter as text. */

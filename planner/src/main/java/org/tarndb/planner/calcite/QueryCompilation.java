@@ -163,7 +163,7 @@ public final class QueryCompilation implements QueryPlanner {
         context.recordLocking();
         // The subplans belong to the whole statement.
         Plan source = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
-        SubPlan subPlan = SubPlan.eager(
+        SubPlan subPlan = SubPlan.required(
                 statement.table().last().text(),
                 new ModifyScan(plan, source != null ? source : new ValuesScan(List.of(List.of()), List.of())));
         subPlans.add(subPlan);

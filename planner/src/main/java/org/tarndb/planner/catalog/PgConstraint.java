@@ -47,7 +47,15 @@ public record PgConstraint(
                 .toList();
     }
 
+    public boolean isValidated() {
+        return (check == null || check.validated()) && (foreignKey == null || foreignKey.isValidated());
+    }
+
     public String definition(PgNames names, boolean pretty) {
+        return condition(names, pretty) + (isValidated() ? "" : " NOT VALID");
+    }
+
+    private String condition(PgNames names, boolean pretty) {
         if (index == null) {
             return "CHECK (" + PgExpressions.print(Objects.requireNonNull(check).sql(), pretty) + ")";
         }
@@ -61,8 +69,7 @@ public record PgConstraint(
                 + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())
                 + action("UPDATE", foreignKey.onUpdate()) + action("DELETE", foreignKey.onDelete())
                 + (foreignKey.deferrable() ? " DEFERRABLE" : "")
-                + (foreignKey.initiallyDeferred() ? " INITIALLY DEFERRED" : "")
-                + (foreignKey.isActive() ? "" : " NOT VALID");
+                + (foreignKey.initiallyDeferred() ? " INITIALLY DEFERRED" : "");
     }
 
     private static String action(String event, ReferentialAction action) {

@@ -92,6 +92,15 @@ public record PgRelation(
                 .toList();
     }
 
+    /** Returns {@code pg_attribute.attnum} of a column. */
+    public int columnNumber(int ordinal) {
+        return kind() == 'r' ? table().columnNumber(ordinal) : ordinal + 1;
+    }
+
+    public List<Integer> droppedColumnNumbers() {
+        return kind() == 'r' ? table().droppedColumnNumbers() : List.of();
+    }
+
     /** Returns {@code pg_class.relkind}. */
     public char kind() {
         if (object instanceof TableDef) {

@@ -46,6 +46,7 @@ final class DoBlockCompiler {
             ErrorCode.CHECK_VIOLATION,
             ErrorCode.FOREIGN_KEY_VIOLATION,
             ErrorCode.NOT_NULL_VIOLATION,
+            ErrorCode.RESTRICT_VIOLATION,
             ErrorCode.UNIQUE_VIOLATION,
             ErrorCode.INSUFFICIENT_PRIVILEGE,
             ErrorCode.INVALID_TABLE_DEFINITION);

@@ -167,7 +167,13 @@ final class CommandSession implements SessionControl {
     @Override
     public void atomically(Runnable action) {
         if (!session.transaction().commitsEachStatement()) {
-            session.transaction().inSubtransaction(action);
+            SessionSettings.Snapshot settings = session.settings().snapshot();
+            try {
+                session.transaction().inSubtransaction(action);
+            } catch (RuntimeException e) {
+                session.settings().rollbackTo(settings);
+                throw e;
+            }
             return;
         }
         boolean succeeded = false;
@@ -213,8 +219,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void setNextModes(TransactionModes modes) {
-        session.requireAccessMode(modes.readOnly());
-        session.transaction().setNext(isolation(modes), modes.readOnly());
+        session.setTransactionModes(isolation(modes), modes.readOnly());
         setNextDurability(modes);
     }
 
@@ -229,11 +234,11 @@ final class CommandSession implements SessionControl {
     public void setSessionModes(TransactionModes modes) {
         IsolationLevel isolation = isolation(modes);
         if (isolation != null) {
-            session.setIsolation(isolation);
+            setVariable("default_transaction_isolation", isolation.name(), false);
         }
         Boolean readOnly = modes.readOnly();
         if (readOnly != null) {
-            session.setAccessMode(readOnly);
+            setVariable("default_transaction_read_only", readOnly.toString(), false);
         }
 
         TransactionDurability durability = modes.durability();

@@ -176,7 +176,7 @@ final class DefaultNamedStatement implements NamedStatement {
                 : prepared.planned().catalog().object(name);
         for (int i = 0; table != null && i < table.columns().size(); i++) {
             if (table.columns().get(i).name().equals(column.name())) {
-                return new Origin((int) TypeOids.ofObject(table.id()), i + 1);
+                return new Origin((int) TypeOids.ofObject(table.id()), table.columnNumber(i));
             }
         }
         return new Origin(0, 0);

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
@@ -31,6 +32,7 @@ final class DefaultPortal implements Portal {
     private final IntPredicate binaryColumns;
     private final Cancellation cancellation;
     private Lifetime lifetime = Lifetime.UNTIL_TRANSACTION_END;
+    private long number;
     private String command = "";
     private boolean started;
     private boolean failed;
@@ -58,6 +60,24 @@ final class DefaultPortal implements Portal {
 
     void setLifetime(Lifetime lifetime) {
         this.lifetime = lifetime;
+    }
+
+    /** Returns the position of a named portal in the order of creation. */
+    long number() {
+        return number;
+    }
+
+    void setNumber(long number) {
+        this.number = number;
+    }
+
+    /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
+    void buffer(UnaryOperator<Rows> materialize) {
+        if (rows != null && !failed) {
+            failed = true;
+            rows = materialize.apply(rows);
+            failed = false;
+        }
     }
 
     Footprint footprint() {

@@ -45,6 +45,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
+import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
@@ -116,7 +117,7 @@ public final class DefaultSession implements Session {
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
         this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
-                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext));
+                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext), () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
                 retained,
@@ -287,8 +288,13 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Returns the shorter of the caller's timeout and {@code statement_timeout}, or 0 for none. */
     private long limitNanos(long timeoutNanos) {
-        return timeoutNanos == 0 ? settings.timeoutNanos() : Math.max(0, timeoutNanos);
+        if (timeoutNanos == NO_TIMEOUT) {
+            return 0;
+        }
+        long setting = settings.timeoutNanos();
+        return timeoutNanos == 0 || setting == 0 ? Math.max(timeoutNanos, setting) : Math.min(timeoutNanos, setting);
     }
 
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
@@ -325,6 +331,8 @@ public final class DefaultSession implements Session {
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = context(prepared.planArguments(parameters), cancellation);
         context.setCopyStreams(copyInput, copyOutput, binaryCopy);
+        transaction.beforeStatement(context);
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
         Pin pin = pinFor(prepared);
         Result result = null;
         try {
@@ -335,6 +343,8 @@ public final class DefaultSession implements Session {
             if (transaction.commitsEachStatement()) {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
+            } else if (result == null) {
+                settings.rollbackTo(settingsBefore);
             }
             if (result == null || result.rows() == null || !result.rows().isStreaming()) {
                 pin.close();
@@ -626,12 +636,25 @@ public final class DefaultSession implements Session {
     private void endTransaction(Runnable commit) {
         boolean committed = false;
         try {
+            bufferHeldCursors();
             commit.run();
             committed = true;
         } catch (TarnException e) {
             throw identity.redact(e, null);
         } finally {
             afterTransaction(committed);
+        }
+    }
+
+    /** Completes the queries of cursors that outlive the transaction. An error in one rolls the transaction back. */
+    private void bufferHeldCursors() {
+        try {
+            if (!transaction.hasFailed()) {
+                objects.bufferHeldCursors(rows -> materialize(rows, 0));
+            }
+        } catch (RuntimeException | Error e) {
+            transaction.rollback();
+            throw e;
         }
     }
 
@@ -650,13 +673,16 @@ public final class DefaultSession implements Session {
     @Override
     public SessionSavepoint setSavepoint(@Nullable String name) {
         requireOpen();
-        return transaction.setSavepoint(name);
+        return transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
     }
 
     @Override
     public void rollbackTo(SessionSavepoint savepoint) {
         requireOpen();
         transaction.rollbackTo(savepoint);
+        TransactionSavepoint target = (TransactionSavepoint) savepoint;
+        objects.closePortalsAfter(target.lastPortalNumber());
+        settings.rollbackTo(target.settings());
     }
 
     @Override
@@ -688,6 +714,16 @@ public final class DefaultSession implements Session {
             transaction.setNext(null, readOnly);
         }
         readOnlyConnection = readOnly;
+    }
+
+    /** Executes SET TRANSACTION, which has no effect outside a transaction. A null argument keeps that mode. */
+    void setTransactionModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
+        requireAccessMode(readOnly);
+        if (!transaction.commitsEachStatement()) {
+            transaction.setNext(isolation, readOnly);
+        } else if (isolation != null || readOnly != null) {
+            warn("SET TRANSACTION can only be used in transaction blocks");
+        }
     }
 
     /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */

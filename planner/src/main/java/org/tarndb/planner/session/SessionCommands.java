@@ -162,6 +162,9 @@ final class SessionCommands {
         objects.add(node.name().text(), cursor);
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run();
+            if (autoCommits) {
+                cursor.buffer(rows -> session.materialize(rows, 0));
+            }
         } catch (RuntimeException e) {
             objects.closePortal(node.name().text());
             throw e;

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.ErrorCode;
@@ -24,6 +26,7 @@ final class SessionObjects {
     private final RetainedMemory.Account retained;
     private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
     private long namedBytes;
+    private long lastPortalNumber;
 
     SessionObjects(RetainedMemory.Account retained) {
         this.retained = retained;
@@ -73,6 +76,7 @@ final class SessionObjects {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
         reserve(name, portal, portal.footprint());
+        portal.setNumber(++lastPortalNumber);
         portals.put(name, portal);
     }
 
@@ -99,6 +103,28 @@ final class SessionObjects {
     void closePortals() {
         closePortal("");
         List.copyOf(portals.keySet()).forEach(this::closePortal);
+    }
+
+    /** Returns the number of the newest named portal, for {@link #closePortalsAfter}. */
+    long lastPortalNumber() {
+        return lastPortalNumber;
+    }
+
+    void closePortalsAfter(long number) {
+        Map.copyOf(portals).forEach((name, portal) -> {
+            if (portal.number() > number) {
+                closePortal(name);
+            }
+        });
+    }
+
+    /** Computes the remaining rows of the cursors WITH HOLD that the current transaction declared. */
+    void bufferHeldCursors(UnaryOperator<Rows> materialize) {
+        for (DefaultPortal portal : portals.values()) {
+            if (portal.lifetime() == Lifetime.UNTIL_ROLLBACK) {
+                portal.buffer(materialize);
+            }
+        }
     }
 
     /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared. */

@@ -3,11 +3,13 @@ package org.tarndb.planner.session;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -19,11 +21,13 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -47,8 +51,22 @@ final class SessionSettings {
     /** The server reports some values in a message that libpq limits to 30,000 bytes. */
     private static final int MAX_BUILT_IN_CHARS = 8192;
 
-    /** A parameter whose setter accepts every value that its getter returns. */
-    private record Parameter(String defaultValue, Supplier<String> getter, Consumer<String> setter) {}
+    private static final int BYTES_PER_VALUE = 64;
+
+    /** A parameter. Passing the result of {@code saver} to the setter restores its state. */
+    private record Parameter(
+            String defaultValue, Supplier<String> getter, Supplier<String> saver, Consumer<String> setter) {}
+
+    /** The parameters that a transaction had changed at some point, and the values that SET LOCAL had hidden. */
+    record Snapshot(Map<String, String> values, Map<String, String> afterCommit) {
+        static final Snapshot EMPTY = new Snapshot(Map.of(), Map.of());
+
+        long sizeBytes() {
+            return Stream.concat(values.values().stream(), afterCommit.values().stream())
+                    .mapToLong(value -> (long) Character.BYTES * value.length() + BYTES_PER_VALUE)
+                    .sum();
+        }
+    }
 
     private final DefaultSession session;
     private final RetainedMemory.Account retained;
@@ -59,6 +77,9 @@ final class SessionSettings {
     private final Map<String, String> afterRollback = new HashMap<>();
     /** The values that SET LOCAL has hidden. */
     private final Map<String, String> afterCommit = new HashMap<>();
+
+    /** The cached result of {@link #snapshot}, or null after a change. */
+    private @Nullable Snapshot snapshot;
 
     private final Set<String> readOnly = new HashSet<>();
     private volatile String applicationName = "";
@@ -115,11 +136,7 @@ final class SessionSettings {
                 "on",
                 () -> onOff(session.autoCommit()),
                 text -> session.setAutoCommit(parseBoolean("autocommit", text)));
-        define(
-                "lock_timeout",
-                "0",
-                () -> printDuration(transaction.lockTimeoutNanos()),
-                text -> transaction.setLockTimeoutNanos(parseDuration("lock_timeout", text)));
+        defineLockTimeout(transaction);
         define(
                 "read_consistency",
                 "linearizable",
@@ -149,6 +166,23 @@ final class SessionSettings {
         }
     }
 
+    /** Defines {@code lock_timeout}, whose default is the connection property. Zero disables the timeout. */
+    private void defineLockTimeout(SessionTransaction transaction) {
+        Supplier<String> getter = () -> {
+            long nanos = transaction.lockTimeoutNanos();
+            return printDuration(nanos == 0 ? session.engine().database().lockTimeoutNanos() : nanos);
+        };
+        Supplier<String> saver = () -> transaction.lockTimeoutNanos() == 0 ? "default" : getter.get();
+        parameters.put("lock_timeout", new Parameter("default", getter, saver, text -> {
+            if (text.equals("default")) {
+                transaction.setLockTimeoutNanos(0);
+            } else {
+                long nanos = parseDuration("lock_timeout", text);
+                transaction.setLockTimeoutNanos(nanos == 0 ? Waits.NO_DEADLINE : nanos);
+            }
+        }));
+    }
+
     /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
     private void defineCompatibilityParameters() {
         define("application_name", "", this::applicationName, text -> applicationName = text);
@@ -160,10 +194,7 @@ final class SessionSettings {
                 () -> "UTF8",
                 text -> requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?"));
         defineStored("client_min_messages", "notice", "debug[1-5]?|log|info|notice|warning|error");
-        define("datestyle", "ISO, MDY", () -> storedValues.getOrDefault("datestyle", "ISO, MDY"), text -> {
-            requireSupported("datestyle", text, "iso(, *(mdy|ymd))?");
-            storedValues.put("datestyle", text.matches("(?i).*ymd") ? "ISO, YMD" : "ISO, MDY");
-        });
+        define("datestyle", "ISO, MDY", () -> "ISO, MDY", text -> requireSupported("datestyle", text, "iso(, *mdy)?"));
         defineStored("default_table_access_method", "heap", "heap");
         defineStored("default_tablespace", "", "|pg_default");
         defineStored("default_with_oids", "off", "off|false");
@@ -218,7 +249,7 @@ final class SessionSettings {
     }
 
     private void define(String name, String defaultValue, Supplier<String> getter, Consumer<String> setter) {
-        parameters.put(name, new Parameter(defaultValue, getter, setter));
+        parameters.put(name, new Parameter(defaultValue, getter, getter, setter));
     }
 
     private void defineStored(String name, String defaultValue, String supported) {
@@ -251,19 +282,13 @@ final class SessionSettings {
     void setDefault(String name, String value) {
         set(name, value);
         Parameter parameter = require(name);
-        define(name, value, parameter.getter, parameter.setter);
+        parameters.put(name, new Parameter(value, parameter.getter, parameter.saver, parameter.setter));
     }
 
     /** Restores all defaults, including those that RESET ALL keeps. */
     void discardAll() {
         setInTransaction("all", null, false);
-        List.of(
-                        "session_authorization",
-                        "role",
-                        "default_transaction_isolation",
-                        "default_transaction_read_only",
-                        "transaction_durability")
-                .forEach(name -> set(name, null));
+        List.of("session_authorization", "role", "transaction_durability").forEach(name -> set(name, null));
     }
 
     /** Returns the values behind functions such as CURRENT_USER. */
@@ -295,11 +320,12 @@ final class SessionSettings {
     void set(String name, @Nullable String value) {
         Parameter parameter = require(name);
         parameter.setter.accept(value == null ? parameter.defaultValue : value);
-        afterRollback.remove(name);
-        afterCommit.remove(name);
+        String changed = isTransactionMode(name) ? "default_" + name : name;
+        afterRollback.remove(changed);
+        afterCommit.remove(changed);
     }
 
-    /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, unless it affects the transaction modes. */
+    /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
     void setInTransaction(String name, @Nullable String value, boolean local) {
         if (name.equals("all") && value == null) {
             names().stream()
@@ -308,7 +334,7 @@ final class SessionSettings {
                     .forEach(other -> setInTransaction(other, null, false));
             return;
         }
-        if (value != null && session.transaction().isInBlock() && name.matches("transaction_(isolation|read_only)")) {
+        if (value != null && name.matches("transaction_(isolation|read_only)")) {
             setTransactionMode(name, value);
             return;
         }
@@ -318,7 +344,7 @@ final class SessionSettings {
         }
         requireRoom(name, value == null ? 0 : value.length());
         Parameter parameter = require(name);
-        String before = parameter.getter.get();
+        String before = parameter.saver.get();
         String role = session.identity().role();
         parameter.setter.accept(value == null ? parameter.defaultValue : value);
         remember(name, before, local);
@@ -334,7 +360,7 @@ final class SessionSettings {
         } else {
             afterCommit.remove(name);
         }
-        if (!isTransactionMode(name) && !session.transaction().commitsEachStatement()) {
+        if (!isTransactionMode(name)) {
             afterRollback.putIfAbsent(name, before);
         }
     }
@@ -342,8 +368,7 @@ final class SessionSettings {
     /** Changes only the current transaction, like SET TRANSACTION. */
     private void setTransactionMode(String name, String value) {
         Boolean accessMode = name.equals("transaction_read_only") ? Boolean.valueOf(parseBoolean(name, value)) : null;
-        session.requireAccessMode(accessMode);
-        session.transaction().setNext(accessMode == null ? parseIsolation(value) : null, accessMode);
+        session.setTransactionModes(accessMode == null ? parseIsolation(value) : null, accessMode);
     }
 
     private void requireRoom(String name, int length) {
@@ -382,28 +407,52 @@ final class SessionSettings {
     }
 
     private static boolean isTransactionMode(String name) {
-        return name.matches("autocommit|(default_)?transaction_(isolation|read_only|durability)");
+        return name.matches("autocommit|transaction_(isolation|read_only|durability)");
     }
 
-    void endTransaction(boolean committed) {
-        if (!afterCommit.isEmpty() || !afterRollback.isEmpty()) {
-            // This order restores session_authorization, which resets the role, before role.
-            Map<String, String> restored = new TreeMap<>(afterCommit).descendingMap();
-            if (!committed) {
-                restored.putAll(afterRollback);
-            }
+    /** Returns the state that {@link #rollbackTo} restores. The result is the same instance until a parameter changes. */
+    Snapshot snapshot() {
+        if (afterRollback.isEmpty()) {
+            return Snapshot.EMPTY;
+        }
+        if (snapshot == null) {
+            Map<String, String> values = new HashMap<>(afterRollback);
+            values.replaceAll((name, before) ->
+                    Objects.requireNonNull(parameters.get(name)).saver.get());
+            snapshot = new Snapshot(values, Map.copyOf(afterCommit));
+        }
+        return snapshot;
+    }
+
+    /** Undoes the changes that the current transaction has made since a snapshot. */
+    void rollbackTo(Snapshot target) {
+        if (target != snapshot()) {
+            Map<String, String> values = new HashMap<>(afterRollback);
+            values.replaceAll(target.values::getOrDefault);
             afterCommit.clear();
-            afterRollback.clear();
-            restored.forEach(this::restore);
+            afterCommit.putAll(target.afterCommit);
+            afterCommit.keySet().retainAll(values.keySet());
+            restore(values);
         }
     }
 
-    /** Keeps the current value if the earlier one has become invalid. An error would misreport a successful commit. */
-    private void restore(String name, String value) {
-        try {
-            set(name, value);
-        } catch (TarnException e) {
-            session.warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
+    void endTransaction(boolean committed) {
+        if (!afterRollback.isEmpty()) {
+            restore(committed ? afterCommit : afterRollback);
+            afterCommit.clear();
+            afterRollback.clear();
+        }
+    }
+
+    /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
+    private void restore(Map<String, String> values) {
+        // This order restores session_authorization, which resets the role, before role.
+        for (String name : values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
+            try {
+                require(name).setter.accept(values.get(name));
+            } catch (TarnException e) {
+                session.warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
+            }
         }
     }
 
@@ -412,6 +461,7 @@ final class SessionSettings {
             session.transaction().requireNotStarted(name);
         }
         version++;
+        snapshot = null;
         if (name.contains(".") && !parameters.containsKey(name) && parameters.size() < MAX_CUSTOM_PARAMETERS) {
             defineStored(name, "", ".*");
         }
@@ -520,7 +570,7 @@ final class SessionSettings {
     }
 
     private static String printDuration(long nanos) {
-        long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+        long millis = nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos);
         return UNITS.stream()
                 .filter(unit -> millis > 0 && millis % unit.getValue() == 0)
                 .map(unit -> millis / unit.getValue() + unit.getKey())

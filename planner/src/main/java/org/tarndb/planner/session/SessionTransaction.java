@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -42,6 +44,7 @@ final class SessionTransaction {
     private final Database database;
     private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
+    private final Runnable onAbort;
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
@@ -73,7 +76,9 @@ final class SessionTransaction {
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
-    SessionTransaction(Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator) {
+    /** Creates the state. {@code onAbort} runs when an error has ended a transaction outside a block. */
+    SessionTransaction(Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Runnable onAbort) {
+        this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;
         this.rowEvaluator = rowEvaluator;
@@ -109,6 +114,7 @@ final class SessionTransaction {
                 commit();
             }
         } finally {
+            startTime = null;
             autoCommit = on; // A failed commit also ends the transaction, so the mode still changes.
         }
     }
@@ -191,7 +197,7 @@ final class SessionTransaction {
         return lockTimeoutNanos;
     }
 
-    /** Sets the lock timeout of this and later transactions. Zero selects the database's timeout. */
+    /** Sets the lock timeout of this and later transactions. Zero selects the database's timeout, and {@link Waits#NO_DEADLINE} none. */
     void setLockTimeoutNanos(long nanos) {
         lockTimeoutNanos = nanos;
         if (open != null) {
@@ -284,6 +290,7 @@ final class SessionTransaction {
             setNext(isolation, readOnly);
         }
         inBlock = true;
+        recordStart();
     }
 
     /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
@@ -314,7 +321,7 @@ final class SessionTransaction {
             transaction = beginNew();
             transaction.register();
             open = transaction;
-            startTime = database.env().clock().now();
+            recordStart();
         }
         return transaction;
     }
@@ -357,10 +364,23 @@ final class SessionTransaction {
         nextDurability = null;
     }
 
-    /** Returns the wall-clock start of the open transaction, or null if there is none. */
+    private void recordStart() {
+        if (startTime == null) {
+            startTime = database.env().clock().now();
+        }
+    }
+
+    /** Takes the start time of the transaction from its first statement, even if that statement accesses no data. */
+    void beforeStatement(StatementContext context) {
+        if (startTime == null && !commitsEachStatement()) {
+            startTime = context.statementTime();
+        }
+    }
+
+    /** Returns the wall-clock start of the transaction, or null if each statement is its own transaction. */
     @Nullable
     Instant startTime() {
-        return open == null ? null : startTime;
+        return startTime;
     }
 
     @Nullable
@@ -395,6 +415,8 @@ final class SessionTransaction {
         abort();
         if (inBlock) {
             blockFailure = error;
+        } else {
+            onAbort.run();
         }
     }
 
@@ -450,6 +472,7 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
+        startTime = null;
         keepSavepoints(0);
     }
 
@@ -496,20 +519,21 @@ final class SessionTransaction {
         }
     }
 
-    TransactionSavepoint setSavepoint(@Nullable String name) {
+    TransactionSavepoint setSavepoint(@Nullable String name, SessionSettings.Snapshot settings, long lastPortalNumber) {
         requireBlock();
         Savepoint undoPoint = current().savepoint();
         long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
         if (!savepoints.isEmpty()) {
             TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
             totalBytes += previous.totalBytes() + previous.undoPoint().bytesNotIn(undoPoint);
+            totalBytes += previous.settings() == settings ? 0 : previous.settings().sizeBytes();
         }
         if (totalBytes > MAX_SAVEPOINT_BYTES) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
                     .withHint("Release some with RELEASE SAVEPOINT.");
         }
         TransactionSavepoint savepoint =
-                new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), totalBytes);
+                new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), settings, lastPortalNumber, totalBytes);
 
         retained.resize(savepointBytes(), totalBytes);
         savepoints.add(savepoint);
@@ -555,6 +579,6 @@ final class SessionTransaction {
     }
 
     /** A savepoint. {@code totalBytes} estimates its size together with all earlier ones. */
-    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount, long totalBytes)
+    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount, SessionSettings.Snapshot settings, long lastPortalNumber, long totalBytes)
             implements SessionSavepoint {}
 }

@@ -342,7 +342,7 @@ public final class InformationSchema {
                 table.name().schema(),
                 table.name().name(),
                 column.name(),
-                (long) ordinal + 1,
+                (long) table.columnNumber(ordinal),
                 column.displayedDefault(),
                 yesNo(column.nullable()),
                 kind.sqlName(),

@@ -4,6 +4,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
@@ -29,8 +30,9 @@ final class PgConstraintViews {
         return List.of(index(), indexes(), constraints(), dependencies());
     }
 
-    private static List<Long> numbers(List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> ordinal + 1L).toList();
+    /** Returns the numbers of columns, with 0 for an index expression. */
+    private static List<Long> numbers(TableDef table, List<Integer> ordinals) {
+        return ordinals.stream().map(ordinal -> (long) table.columnNumber(ordinal)).toList();
     }
 
     private static ViewBuilder<?> index() {
@@ -48,7 +50,7 @@ final class PgConstraintViews {
                 .column("indisvalid bool", i -> i.requireIndex().isActive())
                 .column("indisready bool", i -> i.requireIndex().isActive())
                 .constants("indislive bool=t, indisreplident bool=f")
-                .column("indkey int2vector", i -> numbers(PgRelation.ordinals(i.requireIndex())))
+                .column("indkey int2vector", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
                 .column("indoption int2vector", PgConstraintViews::sortOptions)
                 .column("indexprs text", PgConstraintViews::expressions)
                 .column("indpred text", i -> i.requireIndex().shape().predicate());
@@ -87,7 +89,7 @@ final class PgConstraintViews {
                 .column("condeferrable bool", ofForeignKey(ForeignKeyDef::deferrable, false))
                 .column("condeferred bool", ofForeignKey(ForeignKeyDef::initiallyDeferred, false))
                 .column("conenforced bool", ofForeignKey(ForeignKeyDef::isEnforced, true))
-                .column("convalidated bool", ofForeignKey(ForeignKeyDef::isActive, true))
+                .column("convalidated bool", PgConstraint::isValidated)
                 .column("conrelid oid", c -> TypeOids.ofObject(c.table().id()))
                 .constants("contypid oid=0")
                 .column("conindid oid", c -> c.index() == null ? 0 : c.index().oid())
@@ -99,8 +101,8 @@ final class PgConstraintViews {
                 .constants("conislocal bool=t, coninhcount int2=0")
                 .column("connoinherit bool", c -> c.check() == null)
                 .constants("conperiod bool=f")
-                .column("conkey int2[]", c -> numbers(c.columns()))
-                .column("confkey int2[]", c -> c.foreignKey() == null ? null : numbers(c.indexColumns()))
+                .column("conkey int2[]", c -> numbers(c.table(), c.columns()))
+                .column("confkey int2[]", c -> c.foreignKey() == null ? null : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
                 .column("conbin text", c -> c.check() == null ? null : c.check().sql());
     }
 
@@ -141,19 +143,19 @@ final class PgConstraintViews {
                         PgObjects.PG_CLASS_OID,
                         TypeOids.ofObject(sequence.id()),
                         table,
-                        table.ordinalOf(owner.name()) + 1L,
+                        table.columnNumber(table.ordinalOf(owner.name())),
                         sequence.isIdentityIn(catalog) ? 'i' : 'a'));
             }
         }
         for (PgRelation index : objects.relations('i')
                 .filter(i -> !i.requireIndex().constraint())
                 .toList()) {
-            for (long column : numbers(PgRelation.ordinals(index.requireIndex()))) {
+            for (long column : numbers(index.table(), PgRelation.ordinals(index.requireIndex()))) {
                 rows.add(new Dependency(PgObjects.PG_CLASS_OID, index.oid(), index.table(), column, 'a'));
             }
         }
         for (PgConstraint constraint : objects.constraints().toList()) {
-            for (long column : numbers(constraint.columns())) {
+            for (long column : numbers(constraint.table(), constraint.columns())) {
                 rows.add(
                         new Dependency(PgObjects.PG_CONSTRAINT_OID, constraint.oid(), constraint.table(), column, 'a'));
             }

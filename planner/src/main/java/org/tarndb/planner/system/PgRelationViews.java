@@ -30,7 +30,7 @@ final class PgRelationViews {
     static final NamedOid HEAP = new NamedOid(2, "heap");
     static final NamedOid BTREE = new NamedOid(403, "btree");
 
-    private record Attribute(long relationOid, int number, ColumnDef column) {
+    private record Attribute(long relationOid, int number, ColumnDef column, boolean dropped) {
         SqlType type() {
             return column.type();
         }
@@ -65,7 +65,7 @@ final class PgRelationViews {
                 .constants("relisshared bool=f")
                 .column("relpersistence text", r -> r.name().isTemporary() ? 't' : 'p')
                 .column("relkind text", PgRelation::kind)
-                .column("relnatts int2", r -> r.columns().size())
+                .column("relnatts int2", r -> r.columns().size() + r.droppedColumnNumbers().size())
                 .column(
                         "relchecks int2",
                         r -> r.kind() == 'r' ? r.table().checks().size() : 0)
@@ -117,15 +117,22 @@ final class PgRelationViews {
     private static Stream<Attribute> allAttributes(Scan scan) {
         return scan.objects()
                 .relations()
-                .flatMap(r -> IntStream.range(0, r.columns().size())
-                        .mapToObj(i -> new Attribute(r.oid(), i + 1, r.columns().get(i))));
+                .flatMap(r -> Stream.concat(
+                        IntStream.range(0, r.columns().size())
+                                .mapToObj(i -> new Attribute(r.oid(), r.columnNumber(i), r.columns().get(i), false)),
+                        r.droppedColumnNumbers().stream().map(number -> droppedAttribute(r, number))));
+    }
+
+    private static Attribute droppedAttribute(PgRelation relation, int number) {
+        String name = "........pg.dropped." + number + "........";
+        return new Attribute(relation.oid(), number, new ColumnDef(name, SqlType.INTEGER, true, null), true);
     }
 
     private static ViewBuilder<?> attributes() {
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid oid", Attribute::relationOid)
                 .column("attname name", a -> a.column.name())
-                .column("atttypid oid", a -> TypeOids.of(a.type()))
+                .column("atttypid oid", a -> a.dropped ? 0 : TypeOids.of(a.type()))
                 .column("attlen int2", a -> TypeOids.length(a.type()))
                 .column("attnum int2", Attribute::number)
                 .column("atttypmod int4", a -> TypeOids.modifier(a.type()))
@@ -139,8 +146,13 @@ final class PgRelationViews {
                     case IDENTITY_BY_DEFAULT -> "d";
                     default -> "";
                 })
-                .column("attgenerated text", a -> a.column.isGenerated() ? "s" : "")
-                .constants("attisdropped bool=f, attislocal bool=t, attinhcount int2=0")
+                .column("attgenerated text", a -> switch (a.column.generation()) {
+                    case STORED -> "s";
+                    case VIRTUAL -> "v";
+                    default -> "";
+                })
+                .column("attisdropped bool", Attribute::dropped)
+                .constants("attislocal bool=t, attinhcount int2=0")
                 .column("attcollation oid", a -> PgTypeViews.collation(a.type()))
                 .constants("attstattarget int2, attacl text[], attoptions text[], attfdwoptions text[]");
     }

@@ -182,6 +182,8 @@ public final class CatalogCodec {
         table.checks().forEach(check -> writeCheck(writer, check));
         writer.putVarint(table.foreignKeys().size());
         table.foreignKeys().forEach(key -> writeForeignKey(writer, key));
+        writer.putVarint(table.droppedColumnNumbers().size());
+        table.droppedColumnNumbers().forEach(writer::putVarint);
         writeRowSchemas(writer, table.schemas());
     }
 
@@ -193,7 +195,8 @@ public final class CatalogCodec {
                 .indexes(readList(reader, in -> readCheckedIndex(in, columns.size())))
                 .options(readStringMap(reader))
                 .checks(readList(reader, CatalogCodec::readCheck))
-                .foreignKeys(readList(reader, in -> readCheckedForeignKey(in, columns.size())));
+                .foreignKeys(readList(reader, in -> readCheckedForeignKey(in, columns.size())))
+                .droppedColumnNumbers(readList(reader, ByteReader::getInt));
         try {
             return table.schemas(readRowSchemas(
                             reader, columns.stream().map(ColumnDef::type).toList()))
@@ -229,11 +232,11 @@ public final class CatalogCodec {
     }
 
     public static void writeCheck(ByteWriter writer, CheckDef check) {
-        writer.putString(check.name()).putString(check.sql());
+        writer.putString(check.name()).putString(check.sql()).putBoolean(check.validated());
     }
 
     public static CheckDef readCheck(ByteReader reader) {
-        return new CheckDef(reader.getString(), reader.getString());
+        return new CheckDef(reader.getString(), reader.getString(), reader.getBoolean());
     }
 
     public static void writeForeignKey(ByteWriter writer, ForeignKeyDef key) {

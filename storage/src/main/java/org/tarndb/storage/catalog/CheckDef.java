@@ -5,5 +5,11 @@ package org.tarndb.storage.catalog;
  *
  * @param name the constraint name, unique within the table
  * @param sql the condition as SQL text
+ * @param validated false between ADD ... NOT VALID and VALIDATE CONSTRAINT; all rows satisfy the condition either way
  */
-public record CheckDef(String name, String sql) {}
+public record CheckDef(String name, String sql, boolean validated) {
+    /** Creates a validated constraint. */
+    public CheckDef(String name, String sql) {
+        this(name, sql, true);
+    }
+}

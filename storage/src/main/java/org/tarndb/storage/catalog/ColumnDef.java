@@ -20,7 +20,9 @@ public record ColumnDef(
         NONE,
         IDENTITY_BY_DEFAULT,
         IDENTITY_ALWAYS,
-        STORED
+        STORED,
+        /** Stored like {@link #STORED}, but computed again when the type of the column changes. */
+        VIRTUAL
     }
 
     /** Creates a column without a GENERATED clause. */
@@ -67,6 +69,6 @@ public record ColumnDef(
 
     /** Returns whether the value is computed from other columns whenever the row is written. */
     public boolean isGenerated() {
-        return generation == Generation.STORED;
+        return generation == Generation.STORED || generation == Generation.VIRTUAL;
     }
 }

@@ -12,7 +12,7 @@ import java.util.List;
  * @param initiallyDeferred whether the constraint is deferred when a transaction starts; requires {@code deferrable}
  * @param supportingIndexId the ID of the index used to find referencing rows, or {@link #PRIMARY_KEY}; its leading
  *     columns are the referencing columns, in any order
- * @param state ACTIVE unless the constraint is being added online
+ * @param state ACTIVE unless the constraint is being added online or was added as NOT VALID
  */
 public record ForeignKeyDef(
         long id,
@@ -92,6 +92,11 @@ public record ForeignKeyDef(
 
     /** Returns whether all existing rows are known to satisfy the constraint. */
     public boolean isActive() {
+        return state == ForeignKeyState.ACTIVE || state == ForeignKeyState.NOT_VALID;
+    }
+
+    /** Returns whether the catalog reports the constraint as validated. */
+    public boolean isValidated() {
         return state == ForeignKeyState.ACTIVE;
     }
 

@@ -1,13 +1,15 @@
 package org.tarndb.storage.catalog;
 
-/** The state of a foreign key. A key that is added online passes through the states in declaration order. */
+/** The state of a foreign key. A key that is added online passes through the first three states in order. */
 public enum ForeignKeyState {
     /** The supporting index is being built. The constraint is not enforced. */
     BUILDING(1),
     /** The constraint is enforced for new writes, but existing rows have not been validated. */
     VALIDATING(2),
     /** The constraint is enforced and all rows satisfy it. */
-    ACTIVE(0);
+    ACTIVE(0),
+    /** Like {@link #ACTIVE}, but added as NOT VALID and reported as such until VALIDATE CONSTRAINT. */
+    NOT_VALID(3);
 
     private final int number;
 

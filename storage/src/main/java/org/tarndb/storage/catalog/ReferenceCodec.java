@@ -9,6 +9,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * An encoder that converts a row's foreign key columns to the referenced key. The referenced columns may have different
@@ -46,10 +47,9 @@ public final class ReferenceCodec {
         }
         @Nullable Object[] values = new @Nullable Object[codec.parts()];
         for (int i = 0; i < values.length; i++) {
-            values[i] = convertExactly(
-                    table.layout().get(row, codec.column(i)),
-                    columnType(i),
-                    codec.part(i).type());
+            Object value = table.layout().get(row, codec.column(i));
+            // The key encoding of CHAR ignores trailing spaces.
+            values[i] = ignoresTrailingSpaces(i) ? value : convertExactly(value, columnType(i), codec.part(i).type());
             if (values[i] == null) {
                 return null;
             }
@@ -59,7 +59,12 @@ public final class ReferenceCodec {
 
     /** Converts a value of the referenced key. Returns null if the referencing column cannot hold it. */
     public @Nullable Object referencingValue(int part, @Nullable Object value) {
-        return sameTypes ? value : convertExactly(value, codec.part(part).type(), columnType(part));
+        return sameTypes ? value : convertExactly(value, codec.part(part).type().unconstrained(), columnType(part));
+    }
+
+    /** Returns whether a part is a CHAR key, whose references can differ in their number of trailing spaces. */
+    public boolean ignoresTrailingSpaces(int part) {
+        return codec.part(part).type().kind() == TypeKind.CHAR && columnType(part).kind() != TypeKind.CHAR;
     }
 
     /** Formats a key with the names of the referencing columns. */

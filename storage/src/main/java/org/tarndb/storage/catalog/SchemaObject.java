@@ -31,4 +31,9 @@ public interface SchemaObject {
     default String describe() {
         return kind().label() + " \"" + name() + "\"";
     }
+
+    /** Returns the 1-based number that the system views show for a column. Dropping other columns does not change it. */
+    default int columnNumber(int ordinal) {
+        return ordinal + 1;
+    }
 }

@@ -3,6 +3,7 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowSchemas;
@@ -47,6 +48,7 @@ public final class TableAlterations {
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.withColumns(renumber(ordinal, key.columns())))
                         .toList())
+                .droppedColumnNumbers(Stream.concat(table.droppedColumnNumbers().stream(), Stream.of(table.columnNumber(ordinal))).sorted().toList())
                 .schemas(table.schemas().withoutColumn(ordinal))
                 .build();
     }
@@ -137,7 +139,7 @@ public final class TableAlterations {
         return table.toBuilder()
                 .primaryKey(table.primaryKey(), table.primaryKeyName().equals(before) ? name : table.primaryKeyName())
                 .checks(table.checks().stream()
-                        .map(check -> check.name().equals(before) ? new CheckDef(name, check.sql()) : check)
+                        .map(check -> check.name().equals(before) ? new CheckDef(name, check.sql(), check.validated()) : check)
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.name().equals(before) ? key.withName(name) : key)

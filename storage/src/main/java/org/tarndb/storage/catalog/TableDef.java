@@ -27,6 +27,7 @@ public final class TableDef implements SchemaObject {
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
+    private final List<Integer> droppedColumnNumbers;
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -61,6 +62,7 @@ public final class TableDef implements SchemaObject {
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
+        this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.schemas = builder.schemas != null
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
@@ -81,6 +83,7 @@ public final class TableDef implements SchemaObject {
                 .options(options)
                 .checks(checks)
                 .foreignKeys(foreignKeys)
+                .droppedColumnNumbers(droppedColumnNumbers)
                 .schemas(schemas);
     }
 
@@ -188,6 +191,20 @@ public final class TableDef implements SchemaObject {
     /** Returns the row layout. The instance changes only when the row schema changes. */
     public RowLayout layout() {
         return schemas.layout();
+    }
+
+    /** Returns the {@linkplain #columnNumber numbers} of the dropped columns in ascending order. */
+    public List<Integer> droppedColumnNumbers() {
+        return droppedColumnNumbers;
+    }
+
+    @Override
+    public int columnNumber(int ordinal) {
+        int number = ordinal + 1;
+        for (int dropped : droppedColumnNumbers) {
+            number += dropped <= number ? 1 : 0;
+        }
+        return number;
     }
 
     RowSchemas schemas() {
@@ -363,6 +380,7 @@ public final class TableDef implements SchemaObject {
         private SortedMap<String, String> options = Collections.emptySortedMap();
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
+        private List<Integer> droppedColumnNumbers = List.of();
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, TableName name) {
@@ -412,6 +430,11 @@ public final class TableDef implements SchemaObject {
         }
 
         /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
+        Builder droppedColumnNumbers(List<Integer> changed) {
+            droppedColumnNumbers = changed;
+            return this;
+        }
+
         Builder schemas(RowSchemas changed) {
             schemas = changed;
             return this;

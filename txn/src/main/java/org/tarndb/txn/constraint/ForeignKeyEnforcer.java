@@ -86,13 +86,13 @@ public final class ForeignKeyEnforcer {
         trackReferences(table, null, row);
     }
 
-    /** Records an update. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    /** Records an update. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, oldRow, newRow);
     }
 
-    /** Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    /** Records a deletion. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
         trackKeyRemoval(table, key, oldRow, null);
     }
@@ -127,7 +127,7 @@ public final class ForeignKeyEnforcer {
             }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
-            if (key == null || (newRow != null && Arrays.equals(key, mapping.keyOf(newRow)))) {
+            if (key == null || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
                 continue;
             }
             lockForRemoval(mapping, key);
@@ -136,6 +136,12 @@ public final class ForeignKeyEnforcer {
             byte[] originalKey = before == null ? null : mapping.keyOf(before);
             applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
         }
+    }
+
+    /** As in PostgreSQL, an ON UPDATE rule also applies if the new key is equal but written differently. */
+    private static boolean keepsKey(ForeignKeyMapping mapping, byte[] key, byte[] oldRow, byte[] newRow) {
+        return Arrays.equals(key, mapping.keyOf(newRow))
+                && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION || mapping.haveIdenticalKeys(oldRow, newRow));
     }
 
     /** Prevents new references to a key. Only the writers of the referencing table can add them. */

@@ -1,5 +1,9 @@
 package org.tarndb.txn.constraint;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -10,6 +14,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -18,7 +23,7 @@ import org.tarndb.txn.lock.LockKey;
 
 /**
  * A foreign key resolved against its two tables. Translates between referencing rows and referenced keys, and creates
- * violation errors. Immutable.
+ * violation errors. Not thread-safe.
  */
 final class ForeignKeyMapping {
     private final TableDef referencing;
@@ -30,6 +35,8 @@ final class ForeignKeyMapping {
 
     private final @Nullable IndexEntries supportingIndex;
     private final KeyCodec supportingCodec;
+    /** The layout of the key columns alone, created on first use. */
+    private @Nullable RowLayout keyLayout;
 
     private ForeignKeyMapping(TableDef referencing, ForeignKeyDef key, TableDef referenced) {
         this.referencing = referencing;
@@ -113,6 +120,7 @@ final class ForeignKeyMapping {
     RowLookup rowsReferencing(byte[] referencedKey) {
         @Nullable Object[] values = referencedCodec.decode(referencedKey);
         @Nullable Object[] prefix = new @Nullable Object[key.columns().size()];
+        List<byte[]> prefixes = new ArrayList<>(1);
         for (int i = 0; i < prefix.length; i++) {
             int column = supportingCodec.column(i);
             int part = key.columns().indexOf(column);
@@ -120,9 +128,36 @@ final class ForeignKeyMapping {
             if (value == null) {
                 return null;
             }
+            if (referencingCodec.ignoresTrailingSpaces(part)) {
+                prefixes.add(paddedPrefix(prefix, i, (String) value));
+            }
             prefix[i] = value;
         }
-        return new RowLookup(referencing, supportingIndex, supportingCodec.encodePrefix(prefix, prefix.length));
+        prefixes.add(supportingCodec.encodePrefix(prefix, prefix.length));
+        return new RowLookup(
+                referencing,
+                supportingIndex,
+                prefixes,
+                prefixes.size() == 1 ? null : row -> Arrays.equals(existingReference(row), referencedKey));
+    }
+
+    /** Returns the prefix of the keys that have the given leading values, and then a text followed by a space. */
+    private byte[] paddedPrefix(@Nullable Object[] leading, int count, String text) {
+        @Nullable Object[] values = leading.clone();
+        values[count] = text + " ";
+        byte[] shorter = supportingCodec.encodePrefix(values, count + 1);
+        values[count] = text + "  ";
+        return Arrays.copyOf(shorter, Arrays.mismatch(shorter, supportingCodec.encodePrefix(values, count + 1)));
+    }
+
+    /** Returns whether two referenced rows have keys that are also written alike, unlike 1.5 and 1.50. */
+    boolean haveIdenticalKeys(byte[] first, byte[] second) {
+        if (keyLayout == null) {
+            keyLayout = new RowLayout(IntStream.range(0, referencedCodec.parts())
+                    .mapToObj(this::referencedType)
+                    .toList());
+        }
+        return Arrays.equals(keyLayout.encode(keyValues(first)), keyLayout.encode(keyValues(second)));
     }
 
     /** Returns the key column values of a referenced row, in key order. */
@@ -166,11 +201,11 @@ final class ForeignKeyMapping {
                         + referenced.name() + "\".");
     }
 
-    TarnException stillReferencedError(byte[] referencedKey, FoundRow row) {
+    TarnException stillReferencedError(byte[] referencedKey, FoundRow row, boolean restrict) {
         return new TarnException(
-                        ErrorCode.FOREIGN_KEY_VIOLATION,
-                        "update or delete on table \"" + referenced.name()
-                                + "\" violates foreign key constraint \""
+                        restrict ? ErrorCode.RESTRICT_VIOLATION : ErrorCode.FOREIGN_KEY_VIOLATION,
+                        "update or delete on table \"" + referenced.name() + "\" violates "
+                                + (restrict ? "RESTRICT setting of " : "") + "foreign key constraint \""
                                 + key.name() + "\" on table \"" + referencing.name() + "\"")
                 .withSubject(referencing.name().constraintSubject(key.name()))
                 .withDetail("Key " + describe(referencedKey) + " is still referenced from row "

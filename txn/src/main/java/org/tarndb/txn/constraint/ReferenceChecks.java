@@ -121,9 +121,9 @@ final class ReferenceChecks {
                 return; // Another row now has the key.
             }
             if (own != null) {
-                throw mapping.stillReferencedError(referencedKey, own);
+                throw mapping.stillReferencedError(referencedKey, own, false);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor, false);
         }
     }
 
@@ -137,7 +137,8 @@ final class ReferenceChecks {
             byte[] referencedKey,
             @Nullable FoundRow referencingRow,
             DatabaseVersion tip,
-            byte @Nullable [] waitedFor) {
+            byte @Nullable [] waitedFor,
+ boolean restrict) {
         if (referencingRow == null) {
             throw TarnException.internal("expected a referencing row");
         }
@@ -146,7 +147,7 @@ final class ReferenceChecks {
             return referencingRow.key();
         }
         if (Arrays.equals(waitedFor, referencingRow.key())) {
-            throw mapping.stillReferencedError(referencedKey, referencingRow);
+            throw mapping.stillReferencedError(referencedKey, referencingRow, restrict);
         }
         // A transaction that has locked the whole table holds no lock on the row.
         statement.lock(LockKey.table(rows.table().id()), LockMode.INTENTION_EXCLUSIVE);
@@ -168,7 +169,7 @@ final class ReferenceChecks {
      * Enforces RESTRICT: no row may have referenced the key when the statement began.
      *
      * @param except the row key of the referenced row, which may reference itself
-     * @throws TarnException FOREIGN_KEY_VIOLATION
+     * @throws TarnException RESTRICT_VIOLATION
      */
     void enforceRestrict(ForeignKeyMapping mapping, byte[] referencedKey, byte[] except) {
         RowLookup rows = mapping.rowsReferencing(referencedKey);
@@ -186,9 +187,9 @@ final class ReferenceChecks {
                 return;
             }
             if (statement.writeSetAtStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
-                throw mapping.stillReferencedError(referencedKey, referencingRow);
+                throw mapping.stillReferencedError(referencedKey, referencingRow, true);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor, true);
         }
     }
 }

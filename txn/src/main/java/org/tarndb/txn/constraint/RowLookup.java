@@ -20,11 +20,17 @@ import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
- * A lookup of rows by a prefix of their primary key or of an index key.
+ * A lookup of rows by prefixes of their primary key or of an index key.
  *
  * @param index the index to search, or null for the primary key
+ * @param prefixes the prefixes, none of which starts with another
+ * @param filter the condition that a row must also satisfy, or null
  */
-record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
+record RowLookup(TableDef table, @Nullable IndexEntries index, List<byte[]> prefixes, @Nullable Predicate<byte[]> filter) {
+    RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
+        this(table, index, List.of(prefix), null);
+    }
+
     /** Returns the first match in the write set, or null. */
     @Nullable
     FoundRow firstInWriteSet(RunningStatement statement) {
@@ -51,12 +57,9 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         if (found == null || (index != null && entries == null)) {
             return null;
         }
-        Cursor<byte[]> cursor = (entries == null ? found.rows() : entries.entries()).cursor(KeyRange.prefix(prefix));
-        if (!cursor.next()) {
-            return null;
-        }
-        byte[] key = index == null ? cursor.key() : index.rowKey(cursor.key());
-        return new FoundRow(key, requireRow(found.rows().get(key)));
+        List<FoundRow> first = new ArrayList<>(1);
+        scan(entries == null ? found.rows() : entries.entries(), found.rows(), SortedStore.empty(), row -> !first.add(row));
+        return first.isEmpty() ? null : first.get(0);
     }
 
     /** Returns whether the index exists and is fully built in the version. */
@@ -108,17 +111,7 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         if (changed.isEmpty()) {
             return;
         }
-        KeyRange range = KeyRange.prefix(prefix);
-        Cursor<byte[]> cursor = index == null
-                ? changed.cursor(range)
-                : entries.entries(index, changed).cursor(range);
-        while (cursor.next()) {
-            byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
-            byte[] row = requireRow(changed.get(key));
-            if (row != WriteSet.DELETED && !visitor.test(new FoundRow(key, row))) {
-                return;
-            }
-        }
+        scan(index == null ? changed : entries.entries(index, changed), changed, SortedStore.empty(), visitor);
     }
 
     private void forEachExcept(
@@ -127,15 +120,26 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         if (found == null || statement.changes().writeSet().isTruncated(table.id())) {
             return; // All rows are in the write set.
         }
-        SortedStore changed = except.changesOf(table.id());
         SortedStore keys = index == null ? found.rows() : entries(statement, found, index);
-        Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
-        while (cursor.next()) {
-            byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
-            if (changed.isEmpty() || changed.get(key) == null) {
-                byte[] row =
-                        index == null ? cursor.value() : requireRow(found.rows().get(key));
-                if (!visitor.test(new FoundRow(key, row))) {
+        scan(keys, found.rows(), except.changesOf(table.id()), visitor);
+    }
+
+    /**
+     * Visits the matches until the visitor returns false.
+     *
+     * @param keys the index entries of {@code rows}, or the rows themselves if there is no index
+     * @param skipped a store with the keys of the rows to leave out
+     */
+    private void scan(SortedStore keys, SortedStore rows, SortedStore skipped, Predicate<FoundRow> visitor) {
+        for (byte[] prefix : prefixes) {
+            Cursor<byte[]> cursor = keys.cursor(KeyRange.prefix(prefix));
+            while (cursor.next()) {
+                byte[] key = index == null ? cursor.key() : index.rowKey(cursor);
+                if (!skipped.isEmpty() && skipped.get(key) != null) {
+                    continue;
+                }
+                byte[] row = index == null ? cursor.value() : requireRow(rows.get(key));
+                if (row != WriteSet.DELETED && (filter == null || filter.test(row)) && !visitor.test(new FoundRow(key, row))) {
                     return;
                 }
             }

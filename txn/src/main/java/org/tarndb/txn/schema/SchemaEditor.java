@@ -18,6 +18,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexOption;
@@ -512,10 +513,7 @@ public final class SchemaEditor {
     /** Blocks the writers on both sides of a foreign key. Throws OBJECT_IN_USE if it is being added online. */
     void lockBothTables(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
-        if (!key.isActive()) {
-            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
-                    .withHint("Wait for the build to finish, or cancel it.");
-        }
+        requireNotBeingBuilt(key);
         statement.lock(LockKey.table(key.referencedTableId()), LockMode.EXCLUSIVE);
         lockExclusively(reference.table());
         if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
@@ -595,6 +593,39 @@ public final class SchemaEditor {
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
         ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+    }
+
+    /**
+     * Sets whether a check constraint or foreign key is reported as validated. Its rows were checked when it was added.
+     *
+     * @throws TarnException WRONG_OBJECT_TYPE for another constraint, or OBJECT_IN_USE during an online build
+     */
+    public void setValidated(TableDef planned, String name, boolean validated) {
+        lockDefinition(planned.id());
+        TableDef table = statement.currentTable(planned);
+        for (CheckDef check : table.checks()) {
+            if (check.name().equals(name)) {
+                statement.changeCatalog(new CatalogChange.AddCheck(table.id(), new CheckDef(name, check.sql(), validated)));
+                return;
+            }
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.name().equals(name)) {
+                requireNotBeingBuilt(key);
+                statement.changeCatalog(new CatalogChange.AddForeignKey(
+                        table.id(), key.withState(validated ? ForeignKeyState.ACTIVE : ForeignKeyState.NOT_VALID)));
+                return;
+            }
+        }
+        throw new TarnException(
+                ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not a foreign key or check constraint");
+    }
+
+    private static void requireNotBeingBuilt(ForeignKeyDef key) {
+        if (!key.isActive()) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
+                    .withHint("Wait for the build to finish, or cancel it.");
+        }
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */

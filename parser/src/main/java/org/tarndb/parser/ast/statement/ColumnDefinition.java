@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.type.TypeName;
  * A column definition in CREATE TABLE or ALTER TABLE ADD COLUMN.
  *
  * @param generatedAs the expression of {@code GENERATED ALWAYS AS (...)}, or null
+ * @param stored whether a generated column is declared STORED
  * @param constraints the column constraints, converted to table constraints on this column
  */
 public record ColumnDefinition(
@@ -21,6 +22,7 @@ public record ColumnDefinition(
         Nullability nullability,
         @Nullable Identity identity,
         @Nullable Expression generatedAs,
+        boolean stored,
         List<TableConstraint> constraints,
         Position position)
         implements Node {

@@ -6,6 +6,7 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.PushbackReader;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
@@ -85,27 +86,43 @@ final class CsvRecordReader extends RecordReader {
 
     /** A filter that turns escaped quotes into doubled quotes, because the library has no ESCAPE option. */
     private final class EscapeFilter extends Reader {
-        private final Reader input;
+        private final PushbackReader input;
         private boolean inQuotes;
-        /** The second character of a translated escape sequence, or -1. */
-        private int pending = -1;
+        /** Whether the second half of a doubled quote is due. */
+        private boolean quotePending;
 
         EscapeFilter(Reader input) {
-            this.input = new BufferedReader(input);
+            this.input = new PushbackReader(new BufferedReader(input));
         }
 
         @Override
         public int read(char[] buffer, int offset, int length) throws IOException {
-            int c = pending >= 0 ? pending : input.read();
-            pending = -1;
-            if (inQuotes && c == options.escape) {
-                int next = input.read();
-                pending = next == options.escape ? -1 : next;
-                c = next == options.quote ? next : c;
+            int c = quotePending ? options.quote : input.read();
+            if (quotePending) {
+                quotePending = false;
+            } else {
+                // Two quotes end one quoted section and start the next.
+                while (inQuotes && c == options.quote && skip(options.quote)) {
+                    c = input.read();
+                }
+                if (inQuotes && c == options.escape) {
+                    quotePending = !skip(options.escape) && skip(options.quote);
+                    c = quotePending ? options.quote : c;
+                } else {
+                    inQuotes ^= c == options.quote;
+                }
             }
-            inQuotes ^= c == options.quote;
             buffer[offset] = (char) c;
             return c < 0 ? -1 : 1;
+        }
+
+        /** Consumes the next character if it is the expected one. */
+        private boolean skip(char expected) throws IOException {
+            int c = input.read();
+            if (c >= 0 && c != expected) {
+                input.unread(c);
+            }
+            return c == expected;
         }
 
         @Override

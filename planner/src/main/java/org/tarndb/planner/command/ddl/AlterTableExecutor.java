@@ -19,7 +19,9 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.BoundRowExpression;
 import org.tarndb.planner.constraint.CompiledRowExpression;
@@ -30,6 +32,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -38,7 +41,9 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /** Executor of one ALTER TABLE action on a locked table. */
@@ -140,7 +145,7 @@ final class AlterTableExecutor {
         if (action instanceof AlterTableAction.AddColumn add) {
             addColumn(add);
         } else if (action instanceof AlterTableAction.AddConstraint add) {
-            addConstraints(List.of(add.constraint()));
+            addConstraints(List.of(add.constraint()), add.notValid());
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
                 NameResolver.requireColumn(table, drop.column());
@@ -154,7 +159,8 @@ final class AlterTableExecutor {
             ObjectCommands.renameConstraint(
                     ddl, table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
-            ObjectCommands.requireConstraint(table, validate.name()); // Constraints are validated when added.
+            ObjectCommands.requireConstraint(table, validate.name());
+            ddl.schema().setValidated(table, validate.name().text(), true);
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
@@ -216,7 +222,7 @@ final class AlterTableExecutor {
                             context.session().zone())));
         }
         ddl.dependencies().updateViews(table, ddl.current(table));
-        addConstraints(node.constraints());
+        addConstraints(node.constraints(), false);
     }
 
     private Expr bindDefault(ColumnDef column) {
@@ -321,22 +327,29 @@ final class AlterTableExecutor {
         if (column.isIdentity()) {
             new SequenceCommands(ddl, List.of()).alter(sequenceOf(column), column.type());
         }
-        boolean assignable = Coercions.isAllowed(before.type(), column.type(), Coercions.Context.ASSIGNMENT);
         require(
-                assignable || using != null,
+                using != null || Coercions.isAllowed(before.type(), column.type(), Coercions.Context.ASSIGNMENT),
                 set,
                 ErrorCode.DATATYPE_MISMATCH,
                 "cannot be cast automatically to type " + column.type() + " without a USING clause");
-        require(
-                assignable || column.defaultSql() == null,
-                set,
-                ErrorCode.DATATYPE_MISMATCH,
-                "has a default that cannot be cast automatically to type " + column.type());
-        if (!column.isGenerated()) {
-            bindDefault(column);
+        ExplicitCasts.add(ddl, table, before, column.type());
+        TableDef current = ddl.current(table);
+        int ordinal = current.ordinalOf(column.name());
+        String defaultSql = current.columns().get(ordinal).defaultSql();
+        Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
+        if (defaultSql != null) {
+            Expr source = new ExpressionBinder(ddl.newBindContext(), RowScope.of(table, null), "DEFAULT expressions")
+                    .bind(new SqlParser().parseExpression(defaultSql));
+            require(
+                    Coercions.isAllowed(source.type(), column.type(), Coercions.Context.ASSIGNMENT),
+                    set,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "has a default that cannot be cast automatically to type " + column.type());
+            // A virtual column always shows the value of its expression.
+            value = column.generation() == Generation.VIRTUAL ? source : value;
         }
-        StoredExpressions.validateIndexes(table, table.ordinalOf(column.name()), column.type());
-        convert(column, using == null ? null : columns.bind(using, table, column, "transform expressions"));
+        StoredExpressions.validateIndexes(current, ordinal, column.type());
+        convert(column, value);
     }
 
     private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
@@ -347,7 +360,7 @@ final class AlterTableExecutor {
     }
 
     /** Adds constraints and validates them against the existing rows. */
-    private void addConstraints(List<TableConstraint> constraints) {
+    private void addConstraints(List<TableConstraint> constraints, boolean notValid) {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
         for (TableConstraint constraint : constraints) {
@@ -359,12 +372,32 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                ddl.schema().addCheck(current, specs.check(check, ddl));
+                CheckDef definition = specs.check(check, ddl);
+                add(definition.name(), notValid, () -> ddl.schema().addCheck(current, definition));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                ddl.schema().addForeignKey(current, specs.foreignKey(key, ddl.names()));
+                ForeignKeySpec spec = specs.foreignKey(key, ddl.names());
+                add(spec.name(), notValid, () -> ddl.schema().addForeignKey(current, spec));
             } else if (constraint instanceof TableConstraint.Unique unique) {
                 ddl.schema().addUnique(current, specs.unique(unique));
             }
+        }
+    }
+
+    /** Adds a check constraint or foreign key. The engine requires existing rows to satisfy even a NOT VALID one. */
+    private void add(String name, boolean notValid, Runnable addition) {
+        try {
+            addition.run();
+        } catch (TarnException e) {
+            if (notValid && e.code().sqlState().startsWith("23")) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "a NOT VALID constraint that existing rows violate is not supported")
+                        .withHint("Correct the rows first. Adding \"" + name + "\" without NOT VALID reports one of them.");
+            }
+            throw e;
+        }
+        if (notValid) {
+            ddl.schema().setValidated(table, name, false);
         }
     }
 }

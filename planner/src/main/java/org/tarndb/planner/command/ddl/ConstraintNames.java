@@ -2,9 +2,11 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableName;
@@ -15,8 +17,6 @@ import org.tarndb.storage.error.ErrorCode;
  * PostgreSQL, such as {@code t_pkey} and {@code t_a_b_fkey}, because migration scripts refer to them.
  */
 final class ConstraintNames {
-    private static final int MAX_GENERATED_LENGTH = 63;
-
     private final TableName table;
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
@@ -46,16 +46,17 @@ final class ConstraintNames {
     /** Joins the parts, shortening the longer of the first two until the name fits. */
     private String compose(String columns, String suffix) {
         String separator = columns.isEmpty() ? "" : "_";
-        int tableEnd = table.name().length();
-        int columnsEnd = columns.length();
-        while (tableEnd + separator.length() + columnsEnd + 1 + suffix.length() > MAX_GENERATED_LENGTH) {
-            if (tableEnd > columnsEnd) {
-                tableEnd = table.name().offsetByCodePoints(tableEnd, -1);
+        int tableBytes = table.name().getBytes(StandardCharsets.UTF_8).length;
+        int columnsBytes = columns.getBytes(StandardCharsets.UTF_8).length;
+        while (tableBytes + separator.length() + columnsBytes + 1 + suffix.length() > Identifiers.MAX_BYTES) {
+            if (tableBytes > columnsBytes) {
+                tableBytes--;
             } else {
-                columnsEnd = columns.offsetByCodePoints(columnsEnd, -1);
+                columnsBytes--;
             }
         }
-        return table.name().substring(0, tableEnd) + separator + columns.substring(0, columnsEnd) + "_" + suffix;
+        return Identifiers.truncate(table.name(), tableBytes) + separator + Identifiers.truncate(columns, columnsBytes)
+                + "_" + suffix;
     }
 
     private boolean isTaken(String name) {

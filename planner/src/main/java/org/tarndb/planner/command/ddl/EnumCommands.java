@@ -100,17 +100,8 @@ public final class EnumCommands {
     }
 
     private static void rewrite(DdlContext ddl, TableDef table, Catalog before, TypeDef renamed) {
-        BindContext context = BindContext.of(before, SearchPath.DEFAULT);
-        ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
-        TableDef current = ddl.current(table);
-        StoredExpressions.rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
-            if (column < 0) {
-                binder.bind(expression);
-            } else {
-                binder.bindAssigned(expression, table.columns().get(column));
-            }
-            return new LabelRewriter(context.coercer(), renamed);
-        });
+        StoredExpressions.rewriteBound(
+                ddl, table, before, (coercer, expression, column) -> new LabelRewriter(coercer, renamed));
     }
 
     private static TypeDef lock(DdlContext ddl, QualifiedName name) {
@@ -121,7 +112,7 @@ public final class EnumCommands {
     private record LabelRewriter(Coercer coercer, TypeDef renamed) implements SqlRewriter {
         @Override
         public String string(String text) {
-            SqlType type = coercer.enumTypeOf(text);
+            SqlType type = coercer.typeOf(text);
             return type == null || !renamed.isUsedBy(type)
                     ? text
                     : renamed.refresh(type).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);

@@ -10,14 +10,20 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -59,7 +65,7 @@ final class StoredExpressions {
 
     /** A source of rewriters that depend on the expression. */
     @FunctionalInterface
-    interface Rewriters {
+    private interface Rewriters {
         /** Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or -1. */
         SqlRewriter of(Expression expression, int column);
 
@@ -69,10 +75,31 @@ final class StoredExpressions {
         }
     }
 
-    static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
+    /** A source of rewriters that depend on the types of an expression's literals. */
+    @FunctionalInterface
+    interface BoundRewriters {
+        SqlRewriter of(Coercer coercer, Expression expression, int column);
+    }
+
+    /** Rewrites all expressions of a locked table, after binding them in a catalog that contains {@code table}. */
+    static void rewriteBound(DdlContext ddl, TableDef table, Catalog catalog, BoundRewriters rewriters) {
+        BindContext context = BindContext.of(catalog, new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), ddl.session().searchPath().temporarySchema()));
+        ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
+        TableDef current = ddl.current(table);
+        rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
+            if (column < 0) {
+                binder.bind(expression);
+            } else {
+                binder.bindAssigned(expression, table.columns().get(column));
+            }
+            return rewriters.of(context.coercer(), expression, column);
+        });
+    }
+
+    private static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
         UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
         List<CheckDef> checks = table.checks().stream()
-                .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql())))
+                .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql()), check.validated()))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         table.indexes().forEach(index -> shapes.put(index.id(), index.shape().withExpressions(rewrite)));

@@ -124,6 +124,7 @@ final class DdlScript {
             }
         }
         statements.add(ddl.createTable(table, columns));
+        afterTables.addAll(DdlGenerator.addNotValidChecks(table));
     }
 
     private void addView(ViewDef view, Set<Long> added) {

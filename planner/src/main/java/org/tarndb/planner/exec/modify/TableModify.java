@@ -98,7 +98,6 @@ public record TableModify(
     }
 
     Result write(Plan source, ExecutionContext execution) {
-        // Opening the source runs the statements in WITH, which must finish before a bulk insert starts.
         try (Operator rows = source.open(execution)) {
             TableWriter writer = new TableWriter(this, execution.scope(), execution);
             for (Batch batch; (batch = rows.next()) != null; ) {

@@ -126,18 +126,20 @@ public final class TableWriter {
         if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
             return false;
         }
-        writer.update(conflict, encodeUpdated(action, conflict.row()));
+        byte[] updated = encodeUpdated(action, conflict.row());
+        if (rows.isModified(table, conflict.key())) {
+            return false; // A subquery has run a statement in WITH that changed the row.
+        }
+        writer.update(conflict, updated);
         return true;
     }
 
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
     private void change(Action action, byte[] key, byte[] row) {
-        if (!rows.isModified(table, key)) {
-            if (action.kind() == Action.Kind.DELETE) {
-                rows.delete(table, key, row);
-            } else {
-                rows.update(table, key, row, encodeUpdated(action, row));
-            }
+        if (!rows.isModified(table, key)
+                && (action.kind() == Action.Kind.DELETE
+                        ? rows.delete(table, key, row)
+                        : rows.update(table, key, row, encodeUpdated(action, row)))) {
             recordChange();
         } else if (plan.operation() == Operation.MERGE) {
             throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")

@@ -15,22 +15,22 @@ import org.tarndb.storage.type.SqlType;
 public final class SubPlan implements Plan {
     private final String name;
     private @Nullable Plan input;
-    private boolean eager;
+    private boolean required;
 
     public SubPlan(String name) {
         this.name = name;
     }
 
-    /** Creates a subplan that is opened before the main plan, even if nothing reads it. */
-    public static SubPlan eager(String name, Plan input) {
+    /** Creates a subplan that is opened after the main plan if nothing has read it. */
+    public static SubPlan required(String name, Plan input) {
         SubPlan plan = new SubPlan(name);
         plan.input = input;
-        plan.eager = true;
+        plan.required = true;
         return plan;
     }
 
-    boolean isEager() {
-        return eager;
+    boolean isRequired() {
+        return required;
     }
 
     public String name() {

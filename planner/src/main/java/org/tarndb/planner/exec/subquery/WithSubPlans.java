@@ -2,9 +2,11 @@ package org.tarndb.planner.exec.subquery;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** The root of a plan that has subplans. It lists them as inputs and releases their cached rows when it closes. */
@@ -35,11 +37,21 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        subPlans.stream().filter(SubPlan::isEager).forEach(plan -> CteScan.spool(plan, context));
         Operator rows = input.open(context);
-        return Operator.of(rows::next, () -> {
+        return Operator.of(() -> next(rows, context), () -> {
             rows.close();
             context.closeShared();
         });
+    }
+
+    /** After the last row, runs the data-modifying statements that nothing has read, last to first as PostgreSQL does. */
+    private @Nullable Batch next(Operator rows, ExecutionContext context) {
+        Batch batch = rows.next();
+        for (int i = subPlans.size() - 1; batch == null && i >= 0; i--) {
+            if (subPlans.get(i).isRequired()) {
+                CteScan.spool(subPlans.get(i), context);
+            }
+        }
+        return batch;
     }
 }

@@ -1,0 +1,97 @@
+-- Foreign keys whose values are equal without being identical
+
+-- A CHAR key ignores the trailing spaces of its references.
+CREATE TABLE code (k char(4) PRIMARY KEY);
+INSERT INTO code VALUES ('a'), ('b'), ('a b'), ('abcd');
+--> COUNT 4
+CREATE TABLE item (k varchar(8) REFERENCES code ON UPDATE CASCADE ON DELETE CASCADE);
+INSERT INTO item VALUES ('a'), ('a '), ('a b'), ('b       ');
+--> COUNT 4
+INSERT INTO item VALUES ('abcde');
+--> ERROR 23503
+INSERT INTO item VALUES ('zzzzzz');
+--> ERROR 23503
+UPDATE code SET k = 'z' WHERE k = 'a';
+--> COUNT 1
+DELETE FROM code WHERE k = 'b';
+--> COUNT 1
+SELECT k FROM item;
+--> a b
+--> z
+--> z
+CREATE TABLE note (k text PRIMARY KEY REFERENCES code);
+INSERT INTO note VALUES ('abcd  ');
+--> COUNT 1
+DELETE FROM code WHERE k = 'abcd';
+--> ERROR 23503
+
+-- Several padded columns, found through a descending index
+CREATE TABLE slot (a char(3), b int, c char(2), PRIMARY KEY (a, b, c));
+INSERT INTO slot VALUES ('a', 1, 'x'), ('a b', 1, 'x'), ('a', 2, 'x'), ('', 1, ''), ('a', 1, 'y');
+--> COUNT 5
+CREATE TABLE booking (a text, b bigint, c varchar(9));
+CREATE INDEX ON booking (c DESC, b, a DESC);
+INSERT INTO booking VALUES ('a', 1, 'x'), ('a ', 1, 'x'), ('a', 1, 'x  '), ('a  ', 1, 'x '), ('a b', 1, 'x'),
+    ('a ', 2, 'x '), (' ', 1, '  '), ('a ', 1, 'y');
+--> COUNT 8
+ALTER TABLE booking ADD FOREIGN KEY (a, b, c) REFERENCES slot ON DELETE CASCADE;
+-- @reopen
+DELETE FROM slot WHERE (a, b, c) IN (('a', 1, 'x'), ('', 1, ''));
+--> COUNT 2
+SELECT * FROM booking;
+--> 'a '|1|y
+--> 'a '|2|'x '
+--> a b|1|x
+
+-- A VARCHAR key keeps its trailing spaces.
+CREATE TABLE word (k varchar(4) PRIMARY KEY);
+INSERT INTO word VALUES ('a'), ('a '), ('b ');
+--> COUNT 3
+CREATE TABLE usage (k char(3) REFERENCES word ON DELETE CASCADE);
+INSERT INTO usage VALUES ('a');
+--> COUNT 1
+INSERT INTO usage VALUES ('b');
+--> ERROR 23503
+DELETE FROM word WHERE k = 'a ';
+--> COUNT 1
+SELECT k FROM usage;
+--> 'a  '
+
+-- ON UPDATE rules apply to a key that is equal but written differently.
+CREATE TABLE grade (g numeric PRIMARY KEY, label text);
+INSERT INTO grade VALUES (1.5), (2.5), (3.5), (4.5), (5.5);
+--> COUNT 5
+CREATE TABLE essay (
+    copied numeric REFERENCES grade ON UPDATE CASCADE,
+    cleared numeric REFERENCES grade ON UPDATE SET NULL,
+    reset numeric DEFAULT 5.5 REFERENCES grade ON UPDATE SET DEFAULT,
+    kept numeric REFERENCES grade,
+    restricted numeric REFERENCES grade ON UPDATE RESTRICT ON DELETE RESTRICT);
+INSERT INTO essay VALUES (1.5, 2.5, 3.5, 1.5, 4.5);
+--> COUNT 1
+UPDATE grade SET g = g, label = 'same';
+--> COUNT 5
+SELECT * FROM essay;
+--> 1.5|2.5|3.5|1.5|4.5
+UPDATE grade SET g = round(g, 2) WHERE g < 4;
+--> COUNT 3
+SELECT * FROM essay;
+--> 1.50|NULL|5.5|1.5|4.5
+UPDATE grade SET g = 4.50 WHERE g = 4.5;
+--> ERROR 23001
+DELETE FROM grade WHERE g = 4.5;
+--> ERROR 23001
+CREATE TABLE source (i interval UNIQUE, f float8 UNIQUE, j jsonb UNIQUE, a numeric[] UNIQUE);
+INSERT INTO source VALUES ('1 day', 0, '1.0', '{1.0}');
+--> COUNT 1
+CREATE TABLE copy (
+    i interval REFERENCES source (i) ON UPDATE CASCADE,
+    f float8 REFERENCES source (f) ON UPDATE CASCADE,
+    j jsonb REFERENCES source (j) ON UPDATE CASCADE,
+    a numeric[] REFERENCES source (a) ON UPDATE CASCADE);
+INSERT INTO copy SELECT * FROM source;
+--> COUNT 1
+UPDATE source SET i = '24 hours', f = '-0', j = '1.00', a = '{1.00}';
+--> COUNT 1
+SELECT i::text, f::text, j::text, a::text FROM copy;
+--> 24:00:00|-0|1.00|{1.00}

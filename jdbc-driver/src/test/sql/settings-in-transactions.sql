@@ -1,0 +1,106 @@
+-- ROLLBACK TO undoes SET and SET LOCAL.
+SET app.tenant = 'north';
+BEGIN;
+SAVEPOINT s;
+SET LOCAL app.tenant = 'west';
+SET search_path = elsewhere;
+ROLLBACK TO s;
+SELECT current_setting('app.tenant'), current_schema;
+--> north|public
+SET LOCAL app.tenant = 'east';
+SAVEPOINT t;
+SET app.tenant = 'south';
+ROLLBACK TO t;
+SHOW app.tenant;
+--> east
+RESET ALL;
+ROLLBACK TO t;
+SHOW app.tenant;
+--> east
+COMMIT;
+SHOW app.tenant;
+--> north
+BEGIN;
+SET app.tenant = 'south';
+SAVEPOINT s;
+SET app.tenant = 'west';
+SAVEPOINT t;
+SET LOCAL app.tenant = 'east';
+RELEASE t;
+SHOW app.tenant;
+--> east
+ROLLBACK TO s;
+COMMIT;
+SHOW app.tenant;
+--> south
+
+-- So does an error, also one that a DO block handles.
+SELECT set_config('app.tenant', 'lost', false), 1 / (random() * 0)::int;
+--> ERROR 22012
+DO $$ BEGIN PERFORM set_config('app.tenant', 'lost', false); PERFORM 1 / 0;
+--> ERROR 42601
+    EXCEPTION WHEN OTHERS THEN NULL; END $$;
+--> ERROR 42601
+SHOW app.tenant;
+--> south
+
+-- The default transaction modes are settings like any other.
+BEGIN;
+SET default_transaction_read_only = on;
+SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL SERIALIZABLE;
+ROLLBACK;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only');
+--> read committed|off
+BEGIN;
+SET LOCAL default_transaction_isolation = 'serializable';
+COMMIT;
+SHOW transaction_isolation;
+--> read committed
+SET default_transaction_isolation = 'repeatable read';
+SHOW transaction_isolation;
+--> repeatable read
+RESET ALL;
+SHOW transaction_isolation;
+--> read committed
+
+-- SET TRANSACTION has no effect outside a transaction.
+SET TRANSACTION READ ONLY;
+SET transaction_isolation = 'serializable';
+BEGIN;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only');
+--> read committed|off
+COMMIT;
+
+-- ROLLBACK TO closes the later cursors, and leaves the earlier ones where they are.
+BEGIN;
+DECLARE early CURSOR FOR SELECT generate_series(1, 3);
+SAVEPOINT s;
+DECLARE late CURSOR WITH HOLD FOR SELECT 1;
+FETCH early;
+--> 1
+ROLLBACK TO s;
+FETCH early;
+--> 2
+COMMIT;
+FETCH late;
+--> ERROR 34000
+
+-- A cursor WITH HOLD is computed when its transaction commits.
+BEGIN;
+SET LOCAL app.tenant = 'held';
+DECLARE held CURSOR WITH HOLD FOR SELECT current_setting('app.tenant') || g FROM generate_series(1, 2) g;
+COMMIT;
+FETCH ALL held;
+--> held1
+--> held2
+CREATE TABLE t (a int);
+BEGIN;
+INSERT INTO t VALUES (0);
+--> COUNT 1
+DECLARE failing CURSOR WITH HOLD FOR SELECT 1 / a FROM t;
+COMMIT;
+--> ERROR 22012
+SELECT count(*) FROM t;
+--> 0
+DECLARE failing CURSOR WITH HOLD FOR SELECT 1 / g FROM generate_series(0, 1) g;
+--> ERROR 22012
