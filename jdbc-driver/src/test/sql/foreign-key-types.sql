@@ -19,6 +19,9 @@ SELECT k FROM item;
 --> a b
 --> z
 --> z
+CREATE TABLE wide (k char(6) REFERENCES code);
+INSERT INTO wide VALUES ('abcdef');
+--> ERROR 23503
 CREATE TABLE note (k text PRIMARY KEY REFERENCES code);
 INSERT INTO note VALUES ('abcd  ');
 --> COUNT 1

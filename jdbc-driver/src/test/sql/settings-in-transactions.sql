@@ -37,10 +37,7 @@ SHOW app.tenant;
 -- So does an error, also one that a DO block handles.
 SELECT set_config('app.tenant', 'lost', false), 1 / (random() * 0)::int;
 --> ERROR 22012
-DO $$ BEGIN PERFORM set_config('app.tenant', 'lost', false); PERFORM 1 / 0;
---> ERROR 42601
-    EXCEPTION WHEN OTHERS THEN NULL; END $$;
---> ERROR 42601
+DO $$ BEGIN PERFORM set_config('app.tenant', 'lost', false); PERFORM 1 / 0; EXCEPTION WHEN OTHERS THEN NULL; END $$;
 SHOW app.tenant;
 --> south
 

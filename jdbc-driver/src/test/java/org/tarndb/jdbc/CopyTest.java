@@ -66,6 +66,12 @@ class CopyTest {
     }
 
     @Test
+    void doubledQuoteIsNoEscapeIfAnotherIsSpecified() throws SQLException {
+        load("COPY t FROM STDIN CSV ESCAPE '#'", "1,\"a\"\"b\"\n2,\"#\"#\"##\"\n3,\"\"\"\"\n");
+        assertEquals("1\tab\n2\t\"\"#\n3\t\n", export("COPY t TO STDOUT"));
+    }
+
+    @Test
     void decodesEscapesUpToEndMarker() throws SQLException {
         assertEquals(1, load("COPY t FROM stdin", "1\t\\303\\xa9\\101\\q\\\\N$\n\\.\nignored"));
         assertEquals(1, load("COPY t (id) FROM stdin", "2"));

@@ -14,9 +14,6 @@ import org.tarndb.parser.grammar.Keywords;
 
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
-    /** The maximum length of a name in UTF-8. */
-    public static final int MAX_BYTES = 63;
-
     private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private Identifiers() {}
@@ -25,34 +22,6 @@ public final class Identifiers {
     public static Identifier of(String name) {
         boolean plain = PLAIN.matcher(name).matches() && !Keywords.reserved().contains(name.toUpperCase(Locale.ROOT));
         return new Identifier(name, !plain, Position.NONE);
-    }
-
-    /** Converts only ASCII letters to lower case, as PostgreSQL does in a UTF-8 database. */
-    public static String fold(String name) {
-        char[] folded = name.toCharArray();
-        for (int i = 0; i < folded.length; i++) {
-            folded[i] = folded[i] <= 'Z' ? Character.toLowerCase(folded[i]) : folded[i];
-        }
-        return new String(folded);
-    }
-
-    /** Truncates a name to {@link #MAX_BYTES}, as PostgreSQL does with every identifier. */
-    public static String truncate(String name) {
-        return truncate(name, MAX_BYTES);
-    }
-
-    /** Returns the longest prefix of whole characters that has at most {@code maxBytes} bytes in UTF-8. */
-    public static String truncate(String name, int maxBytes) {
-        int bytes = 0;
-        for (int i = 0; i < name.length(); ) {
-            int c = name.codePointAt(i);
-            bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
-            if (bytes > maxBytes) {
-                return name.substring(0, i);
-            }
-            i += Character.charCount(c);
-        }
-        return name;
     }
 
     /** Returns the reserved or the non-reserved keywords in upper case. */
@@ -82,7 +51,7 @@ public final class Identifiers {
         List<String> names = new ArrayList<>();
         while (matcher.find()) {
             String quoted = matcher.group(1);
-            names.add(truncate(quoted == null ? fold(matcher.group(2)) : quoted.replace("\"\"", "\"")));
+            names.add(Identifier.truncate(quoted == null ? Identifier.fold(matcher.group(2)) : quoted.replace("\"\"", "\"")));
             if (matcher.group(3).isEmpty()) {
                 return names;
             }

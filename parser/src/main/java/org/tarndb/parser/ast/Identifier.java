@@ -6,6 +6,37 @@ package org.tarndb.parser.ast;
  * @param text the name without quotes; an unquoted name is already folded to lower case
  */
 public record Identifier(String text, boolean quoted, Position position) implements Node {
+    /** The maximum length of a name in UTF-8. */
+    public static final int MAX_BYTES = 63;
+
+    /** Converts only ASCII letters to lower case, as PostgreSQL does in a UTF-8 database. */
+    public static String fold(String name) {
+        char[] folded = name.toCharArray();
+        for (int i = 0; i < folded.length; i++) {
+            folded[i] = folded[i] <= 'Z' ? Character.toLowerCase(folded[i]) : folded[i];
+        }
+        return new String(folded);
+    }
+
+    /** Truncates a name to {@link #MAX_BYTES}, as PostgreSQL does with every identifier. */
+    public static String truncate(String name) {
+        return truncate(name, MAX_BYTES);
+    }
+
+    /** Returns the longest prefix of whole characters that has at most {@code maxBytes} bytes in UTF-8. */
+    public static String truncate(String name, int maxBytes) {
+        int bytes = 0;
+        for (int i = 0; i < name.length(); ) {
+            int c = name.codePointAt(i);
+            bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
+            if (bytes > maxBytes) {
+                return name.substring(0, i);
+            }
+            i += Character.charCount(c);
+        }
+        return name;
+    }
+
 
     /** Returns whether two identifiers have the same text, ignoring quoting and position. */
     public boolean sameName(Identifier other) {

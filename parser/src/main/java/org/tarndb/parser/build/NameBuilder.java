@@ -3,7 +3,6 @@ package org.tarndb.parser.build;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
@@ -31,13 +30,13 @@ final class NameBuilder {
     Identifier identifier(Token token) {
         String text = token.getText();
         if (token.getType() != TarnLexer.QUOTED_IDENTIFIER) {
-            return new Identifier(Identifiers.truncate(Identifiers.fold(text)), false, source.position(token));
+            return new Identifier(Identifier.truncate(Identifier.fold(text)), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {
             throw source.error(token, "zero-length delimited identifier", "Use single quotes for an empty string.");
         }
-        return new Identifier(Identifiers.truncate(unquoted), true, source.position(token));
+        return new Identifier(Identifier.truncate(unquoted), true, source.position(token));
     }
 
     @Nullable

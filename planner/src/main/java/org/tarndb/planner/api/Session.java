@@ -26,7 +26,7 @@ public interface Session extends AutoCloseable {
      * <p>The text may contain several statements separated by semicolons. They are planned when they are executed, and
      * form one transaction in auto-commit mode.
      *
-     * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}
+     * @param timeoutNanos a time limit in addition to {@code statement_timeout}, or 0
      * @param cancellation a token from {@link #newCancellation()}
      */
     PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation);
@@ -39,7 +39,7 @@ public interface Session extends AutoCloseable {
     /**
      * Executes a statement. In auto-commit mode, its changes are committed when this method returns.
      *
-     * @param timeoutNanos the time limit, or 0 to use the session's {@code statement_timeout}. For a query, the time
+     * @param timeoutNanos a time limit in addition to {@code statement_timeout}, or 0. For a query, the time
      *     runs until the last row is read.
      * @param cancellation a token from {@link #newCancellation()}. Canceling it, even before this call, stops every
      *     execution that uses it.

@@ -12,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -534,13 +535,13 @@ public final class DefaultSession implements Session {
 
     @Override
     public @Nullable ScramVerifier passwordVerifier(String name) {
-        UserDef user = engine.database().confirmedVersion().catalog().access().user(name);
+        UserDef user = engine.database().confirmedVersion().catalog().access().user(Identifier.truncate(name));
         return user == null || user.verifier() == null ? null : ScramVerifier.parse(user.verifier());
     }
 
     @Override
     public void logIn(String user) {
-        identity.logIn(user);
+        identity.logIn(Identifier.truncate(user));
     }
 
     SessionIdentity identity() {

@@ -188,7 +188,7 @@ class ConcurrencyTest {
 
     @Test
     void schemaChangeRetryKeepsTransactionModes() {
-        b.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        b.run("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL REPEATABLE READ");
         a.run("BEGIN");
         a.run("CREATE UNIQUE INDEX i ON t (v)");
         Call<Long> update = second.call(() -> b.run("UPDATE t SET v = v + 1 WHERE id = 1"));
@@ -208,12 +208,74 @@ class ConcurrencyTest {
     }
 
     @Test
-    void autoCommitChangeKeepsPendingModes() {
-        a.run("SET TRANSACTION READ ONLY");
+    void shorterOfQueryTimeoutAndStatementTimeoutApplies() {
+        a.run("BEGIN");
+        a.run("UPDATE t SET v = 11 WHERE id = 1");
+        PreparedSql sql = b.session().prepare("UPDATE t SET v = 12 WHERE id = 1", 0, Cancellation.never());
+        for (int seconds : List.of(1, 5)) {
+            b.run("SET statement_timeout = '" + (6 - seconds) + "s'");
+            Call<Result> update = second.call(() -> b.session().execute(sql, new Parameters(0), seconds * SECOND));
+            scheduler.advance(2 * SECOND);
+            scheduler.runUntilIdle();
+            assertEquals(ErrorCode.QUERY_TIMEOUT, update.failure(TarnException.class).code());
+        }
+        a.run("ROLLBACK");
+    }
+
+    @Test
+    void zeroLockTimeoutWaitsWithoutLimit() {
+        assertEquals("10s", b.value("SHOW lock_timeout"));
+        b.run("SET lock_timeout = 0");
+        b.run("BEGIN");
+        b.run("RESET lock_timeout");
+        assertEquals("10s", b.value("SHOW lock_timeout"));
+        b.run("ROLLBACK");
+        assertEquals("0", b.value("SHOW lock_timeout"));
+        for (String sql : List.of("UPDATE t SET v = 12 WHERE id = 1", "LOCK TABLE t", "TRUNCATE t")) {
+            a.run("BEGIN");
+            a.run("UPDATE t SET v = 11 WHERE id = 1");
+            b.run("BEGIN");
+            Call<Long> waiting = second.call(() -> b.run(sql));
+            scheduler.advance(3600 * SECOND);
+            scheduler.runUntilIdle();
+            assertTrue(waiting.isBlocked(), sql);
+            a.run("ROLLBACK");
+            scheduler.runUntilIdle();
+            waiting.result();
+            b.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void transactionStartsAtBeginOrFirstStatement() {
+        String age = "SELECT (statement_timestamp() - now())::text";
+        a.run("BEGIN");
+        scheduler.advance(SECOND);
+        assertEquals("00:00:01", a.value(age));
+        a.run("COMMIT");
+        scheduler.advance(SECOND);
+        assertEquals("00:00:00", a.value(age));
         a.session().setAutoCommit(false);
-        a.fails(ErrorCode.READ_ONLY_TRANSACTION, "DELETE FROM t");
+        scheduler.advance(SECOND);
+        a.run("SET app.tenant = 'north'");
+        scheduler.advance(SECOND);
+        assertEquals("00:00:01", a.value(age));
         a.session().rollback();
-        a.run("DELETE FROM t");
+        assertEquals("00:00:00", a.value(age));
+    }
+
+    @Test
+    void failuresUndoSettingsOnEmbeddedConnection() {
+        b.run("SET app.tenant = 'north'");
+        b.session().setAutoCommit(false);
+        b.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+        b.run("SET app.tenant = 'south'");
+        b.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (1, length(set_config('app.tenant', 'west', true)))");
+        assertEquals("south", b.value("SHOW app.tenant"));
+        a.run("UPDATE t SET v = 11 WHERE id = 2");
+        b.fails(ErrorCode.SERIALIZATION_FAILURE, "UPDATE t SET v = 12 WHERE id = 2");
+        b.session().commit();
+        assertEquals("north", b.value("SHOW app.tenant"));
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /** Serialization of catalog objects for checkpoints and journal records. See docs/internals/file-format.md. */
 public final class CatalogCodec {
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
 
     private CatalogCodec() {}
 

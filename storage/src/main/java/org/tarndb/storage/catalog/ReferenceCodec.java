@@ -28,7 +28,7 @@ public final class ReferenceCodec {
             parts.add(referenced.part(i));
             SqlType type = referencing.layout().type(key.columns().get(i));
             SqlType target = referenced.part(i).type();
-            same &= type.kind().isCharacter() ? Casts.isIdentity(type, target.unconstrained()) : type.equals(target);
+            same &= type.kind().isCharacter() && target.kind() != TypeKind.CHAR ? Casts.isIdentity(type, target.unconstrained()) : type.equals(target);
         }
         this.table = referencing;
         this.codec = KeyCodec.of(parts, key.columns());
@@ -47,9 +47,10 @@ public final class ReferenceCodec {
         }
         @Nullable Object[] values = new @Nullable Object[codec.parts()];
         for (int i = 0; i < values.length; i++) {
-            Object value = table.layout().get(row, codec.column(i));
-            // The key encoding of CHAR ignores trailing spaces.
-            values[i] = ignoresTrailingSpaces(i) ? value : convertExactly(value, columnType(i), codec.part(i).type());
+            values[i] = convertExactly(
+                    table.layout().get(row, codec.column(i)),
+                    ignoresTrailingSpaces(i) ? SqlType.BPCHAR : columnType(i),
+                    codec.part(i).type());
             if (values[i] == null) {
                 return null;
             }
@@ -59,7 +60,7 @@ public final class ReferenceCodec {
 
     /** Converts a value of the referenced key. Returns null if the referencing column cannot hold it. */
     public @Nullable Object referencingValue(int part, @Nullable Object value) {
-        return sameTypes ? value : convertExactly(value, codec.part(part).type().unconstrained(), columnType(part));
+        return sameTypes ? value : convertExactly(value, codec.part(part).type(), columnType(part));
     }
 
     /** Returns whether a part is a CHAR key, whose references can differ in their number of trailing spaces. */

@@ -31,7 +31,7 @@ import org.tarndb.txn.view.WriteSet;
  * recorded.
  */
 public final class CommitRecord {
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
 
     // Record kinds.
     private static final int COMMIT = 1;

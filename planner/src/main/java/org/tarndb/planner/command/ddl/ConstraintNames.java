@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableName;
@@ -48,14 +47,14 @@ final class ConstraintNames {
         String separator = columns.isEmpty() ? "" : "_";
         int tableBytes = table.name().getBytes(StandardCharsets.UTF_8).length;
         int columnsBytes = columns.getBytes(StandardCharsets.UTF_8).length;
-        while (tableBytes + separator.length() + columnsBytes + 1 + suffix.length() > Identifiers.MAX_BYTES) {
+        while (tableBytes + separator.length() + columnsBytes + 1 + suffix.length() > Identifier.MAX_BYTES) {
             if (tableBytes > columnsBytes) {
                 tableBytes--;
             } else {
                 columnsBytes--;
             }
         }
-        return Identifiers.truncate(table.name(), tableBytes) + separator + Identifiers.truncate(columns, columnsBytes)
+        return Identifier.truncate(table.name(), tableBytes) + separator + Identifier.truncate(columns, columnsBytes)
                 + "_" + suffix;
     }
 
