@@ -46,6 +46,10 @@ INSERT INTO all_types (t, f) VALUES ('', 'NaN'), ('\N', '-Infinity'), ('\.', '-0
 CREATE TABLE one_column (t text);
 INSERT INTO one_column VALUES (''), ('\.'), (NULL);
 
+CREATE TABLE altered (id int PRIMARY KEY, lit boolean DEFAULT 'f', twice int GENERATED ALWAYS AS (id * 2) VIRTUAL);
+ALTER TABLE altered ALTER lit TYPE text, ADD CHECK (id > 0) NOT VALID, ADD FOREIGN KEY (id) REFERENCES altered NOT VALID;
+INSERT INTO altered VALUES (1);
+
 CREATE VIEW a_view AS SELECT 1::bigint AS n;
 CREATE VIEW z_view (n, label) AS SELECT id, code FROM parent WHERE priority > 'low';
 CREATE OR REPLACE VIEW a_view AS SELECT * FROM z_view;

@@ -40,6 +40,14 @@ INSERT INTO rule (r, v, m) VALUES (0.1, 9, 'sad');
 INSERT INTO rule (u) VALUES (6), (6) ON CONFLICT (u) WHERE u > 5 DO NOTHING;
 --> COUNT 1
 
+-- An expression that is only a column reads that column.
+CREATE TABLE plain (a int, b int, c int, d int GENERATED ALWAYS AS (a) STORED);
+INSERT INTO plain VALUES (1, 2, 3);
+--> COUNT 1
+ALTER TABLE plain ALTER c TYPE bigint USING b, ALTER d SET EXPRESSION AS (b), ADD e int GENERATED ALWAYS AS (b) STORED;
+SELECT * FROM plain;
+--> 1|2|2|2|2
+
 -- A virtual column follows its expression after a type change, and a stored one is converted.
 CREATE TABLE price (a numeric, v int GENERATED ALWAYS AS (a), s int GENERATED ALWAYS AS (a) STORED);
 INSERT INTO price VALUES (1.5);

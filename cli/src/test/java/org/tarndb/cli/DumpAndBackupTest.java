@@ -59,6 +59,7 @@ class DumpAndBackupTest {
                 "views")) {
             queries.append("TABLE information_schema.").append(view).append(";");
         }
+        queries.append("SELECT conname, convalidated FROM pg_constraint;");
         csv("SHOW TABLES", database)
                 .lines()
                 .skip(1)

@@ -23,13 +23,14 @@ public final class CompiledRowExpression implements RowExpression {
     private final BoundRowExpression bound;
     private final CompiledExpr compiled;
     private final int[] columns;
-    private final boolean isColumn;
+    /** The table ordinal of an expression that is only a column, or -1. */
+    private final int plainColumn;
 
     CompiledRowExpression(BoundRowExpression bound, CompiledExpr compiled) {
         this.bound = bound;
         this.compiled = compiled;
         this.columns = bound.columns().stream().mapToInt(Integer::intValue).toArray();
-        this.isColumn = bound.expr() instanceof ColumnRef;
+        this.plainColumn = bound.expr() instanceof ColumnRef column ? columns[column.index()] : -1;
     }
 
     /** Returns the expression with its column references expressed as table ordinals. */
@@ -60,8 +61,8 @@ public final class CompiledRowExpression implements RowExpression {
     /** Evaluates an expression that may depend on the session or the statement. */
     public @Nullable Object evaluate(RowLayout layout, byte[] row, EvaluationContext context) {
         RowReader reader = layout.reader(row);
-        if (isColumn) {
-            return reader.get(row, columns[0]);
+        if (plainColumn >= 0) {
+            return reader.get(row, plainColumn);
         }
         ColumnVector[] vectors = new ColumnVector[columns.length];
         for (int i = 0; i < vectors.length; i++) {
