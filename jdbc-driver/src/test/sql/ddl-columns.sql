@@ -12,6 +12,10 @@ INSERT INTO lamp (id) VALUES (2);
 SELECT * FROM lamp;
 --> 1|false|7|2020-01-02 00:00:00|a|{"a": 2, "b": 1}|{1}|0.10000000149011612|2|1|7
 --> 2|false|7|2020-01-02 00:00:00|a|{"a": 2, "b": 1}|{1}|0.10000000149011612|2|1|7
+CREATE TABLE same (n numeric(3, 1) DEFAULT '1.25');
+ALTER TABLE same ALTER n TYPE numeric(4, 2);
+INSERT INTO same DEFAULT VALUES RETURNING n;
+--> 1.25
 CREATE TYPE mood AS ENUM ('sad', 'ok');
 CREATE TABLE diary (m mood DEFAULT 'ok', t text DEFAULT '1');
 ALTER TABLE diary ALTER m TYPE text;

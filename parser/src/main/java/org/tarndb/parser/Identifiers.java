@@ -51,7 +51,8 @@ public final class Identifiers {
         List<String> names = new ArrayList<>();
         while (matcher.find()) {
             String quoted = matcher.group(1);
-            names.add(Identifier.truncate(quoted == null ? Identifier.fold(matcher.group(2)) : quoted.replace("\"\"", "\"")));
+            names.add(Identifier.truncate(
+                    quoted == null ? Identifier.fold(matcher.group(2)) : quoted.replace("\"\"", "\"")));
             if (matcher.group(3).isEmpty()) {
                 return names;
             }

@@ -37,7 +37,6 @@ public record Identifier(String text, boolean quoted, Position position) impleme
         return name;
     }
 
-
     /** Returns whether two identifiers have the same text, ignoring quoting and position. */
     public boolean sameName(Identifier other) {
         return text.equals(other.text);

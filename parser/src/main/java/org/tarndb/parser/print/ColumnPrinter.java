@@ -30,7 +30,9 @@ final class ColumnPrinter {
             identity(column.identity());
         }
         if (column.generatedAs() != null) {
-            out.add(" GENERATED ALWAYS AS (").expression(column.generatedAs()).add(column.stored() ? ") STORED" : ") VIRTUAL");
+            out.add(" GENERATED ALWAYS AS (")
+                    .expression(column.generatedAs())
+                    .add(column.stored() ? ") STORED" : ") VIRTUAL");
         }
         out.addIf(column.nullability() == Nullability.NOT_NULL, " NOT NULL")
                 .addIf(column.nullability() == Nullability.NULLABLE, " NULL");

@@ -117,7 +117,11 @@ public final class PgObjects {
         }
         addComment(ObjectAddress.of(object), oid, object instanceof TypeDef ? PG_TYPE_OID : PG_CLASS_OID, 0);
         for (int i = 0; i < object.columns().size(); i++) {
-            addComment(ObjectAddress.column(object, object.columns().get(i).name()), oid, PG_CLASS_OID, object.columnNumber(i));
+            addComment(
+                    ObjectAddress.column(object, object.columns().get(i).name()),
+                    oid,
+                    PG_CLASS_OID,
+                    object.columnNumber(i));
         }
     }
 

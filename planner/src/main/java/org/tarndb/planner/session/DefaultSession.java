@@ -118,7 +118,10 @@ public final class DefaultSession implements Session {
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
         this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
-                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext), () -> afterTransaction(false));
+                engine.database(),
+                retained,
+                new SessionRowEvaluator(engine.checks(), this::currentContext),
+                () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
                 retained,

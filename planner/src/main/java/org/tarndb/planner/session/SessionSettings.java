@@ -410,7 +410,7 @@ final class SessionSettings {
         return name.matches("autocommit|transaction_(isolation|read_only|durability)");
     }
 
-    /** Returns the state that {@link #rollbackTo} restores. The result is the same instance until a parameter changes. */
+    /** Returns the state that {@link #rollbackTo} restores. */
     Snapshot snapshot() {
         if (afterRollback.isEmpty()) {
             return Snapshot.EMPTY;
@@ -426,7 +426,7 @@ final class SessionSettings {
 
     /** Undoes the changes that the current transaction has made since a snapshot. */
     void rollbackTo(Snapshot target) {
-        if (target != snapshot()) {
+        if (!target.equals(snapshot())) {
             Map<String, String> values = new HashMap<>(afterRollback);
             values.replaceAll(target.values::getOrDefault);
             afterCommit.clear();
@@ -447,7 +447,8 @@ final class SessionSettings {
     /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
     private void restore(Map<String, String> values) {
         // This order restores session_authorization, which resets the role, before role.
-        for (String name : values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
+        for (String name :
+                values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             try {
                 require(name).setter.accept(values.get(name));
             } catch (TarnException e) {

@@ -77,7 +77,8 @@ final class SessionTransaction {
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
     /** Creates the state. {@code onAbort} runs when an error has ended a transaction outside a block. */
-    SessionTransaction(Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Runnable onAbort) {
+    SessionTransaction(
+            Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Runnable onAbort) {
         this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;
@@ -526,14 +527,22 @@ final class SessionTransaction {
         if (!savepoints.isEmpty()) {
             TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
             totalBytes += previous.totalBytes() + previous.undoPoint().bytesNotIn(undoPoint);
-            totalBytes += previous.settings() == settings ? 0 : previous.settings().sizeBytes();
+            if (!previous.settings().equals(settings)) {
+                totalBytes += previous.settings().sizeBytes();
+            }
         }
         if (totalBytes > MAX_SAVEPOINT_BYTES) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
                     .withHint("Release some with RELEASE SAVEPOINT.");
         }
-        TransactionSavepoint savepoint =
-                new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), settings, lastPortalNumber, totalBytes);
+        TransactionSavepoint savepoint = new TransactionSavepoint(
+                ++lastSavepointId,
+                name,
+                undoPoint,
+                locks.transactionLockCount(),
+                settings,
+                lastPortalNumber,
+                totalBytes);
 
         retained.resize(savepointBytes(), totalBytes);
         savepoints.add(savepoint);
@@ -579,6 +588,13 @@ final class SessionTransaction {
     }
 
     /** A savepoint. {@code totalBytes} estimates its size together with all earlier ones. */
-    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount, SessionSettings.Snapshot settings, long lastPortalNumber, long totalBytes)
+    record TransactionSavepoint(
+            int id,
+            @Nullable String name,
+            Savepoint undoPoint,
+            int lockCount,
+            SessionSettings.Snapshot settings,
+            long lastPortalNumber,
+            long totalBytes)
             implements SessionSavepoint {}
 }

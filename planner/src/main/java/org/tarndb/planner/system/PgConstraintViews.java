@@ -32,7 +32,9 @@ final class PgConstraintViews {
 
     /** Returns the numbers of columns, with 0 for an index expression. */
     private static List<Long> numbers(TableDef table, List<Integer> ordinals) {
-        return ordinals.stream().map(ordinal -> (long) table.columnNumber(ordinal)).toList();
+        return ordinals.stream()
+                .map(ordinal -> (long) table.columnNumber(ordinal))
+                .toList();
     }
 
     private static ViewBuilder<?> index() {
@@ -102,7 +104,11 @@ final class PgConstraintViews {
                 .column("connoinherit bool", c -> c.check() == null)
                 .constants("conperiod bool=f")
                 .column("conkey int2[]", c -> numbers(c.table(), c.columns()))
-                .column("confkey int2[]", c -> c.foreignKey() == null ? null : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
+                .column(
+                        "confkey int2[]",
+                        c -> c.foreignKey() == null
+                                ? null
+                                : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
                 .column("conbin text", c -> c.check() == null ? null : c.check().sql());
     }
 

@@ -65,7 +65,9 @@ final class PgRelationViews {
                 .constants("relisshared bool=f")
                 .column("relpersistence text", r -> r.name().isTemporary() ? 't' : 'p')
                 .column("relkind text", PgRelation::kind)
-                .column("relnatts int2", r -> r.columns().size() + r.droppedColumnNumbers().size())
+                .column(
+                        "relnatts int2",
+                        r -> r.columns().size() + r.droppedColumnNumbers().size())
                 .column(
                         "relchecks int2",
                         r -> r.kind() == 'r' ? r.table().checks().size() : 0)
@@ -119,7 +121,8 @@ final class PgRelationViews {
                 .relations()
                 .flatMap(r -> Stream.concat(
                         IntStream.range(0, r.columns().size())
-                                .mapToObj(i -> new Attribute(r.oid(), r.columnNumber(i), r.columns().get(i), false)),
+                                .mapToObj(i -> new Attribute(
+                                        r.oid(), r.columnNumber(i), r.columns().get(i), false)),
                         r.droppedColumnNumbers().stream().map(number -> droppedAttribute(r, number))));
     }
 

@@ -217,7 +217,8 @@ class ConcurrencyTest {
             Call<Result> update = second.call(() -> b.session().execute(sql, new Parameters(0), seconds * SECOND));
             scheduler.advance(2 * SECOND);
             scheduler.runUntilIdle();
-            assertEquals(ErrorCode.QUERY_TIMEOUT, update.failure(TarnException.class).code());
+            assertEquals(
+                    ErrorCode.QUERY_TIMEOUT, update.failure(TarnException.class).code());
         }
         a.run("ROLLBACK");
     }

@@ -28,7 +28,9 @@ public final class ReferenceCodec {
             parts.add(referenced.part(i));
             SqlType type = referencing.layout().type(key.columns().get(i));
             SqlType target = referenced.part(i).type();
-            same &= type.kind().isCharacter() && target.kind() != TypeKind.CHAR ? Casts.isIdentity(type, target.unconstrained()) : type.equals(target);
+            same &= (type.kind().isCharacter() && target.kind() != TypeKind.CHAR)
+                    ? Casts.isIdentity(type, target.unconstrained())
+                    : type.equals(target);
         }
         this.table = referencing;
         this.codec = KeyCodec.of(parts, key.columns());
@@ -65,7 +67,8 @@ public final class ReferenceCodec {
 
     /** Returns whether a part is a CHAR key, whose references can differ in their number of trailing spaces. */
     public boolean ignoresTrailingSpaces(int part) {
-        return codec.part(part).type().kind() == TypeKind.CHAR && columnType(part).kind() != TypeKind.CHAR;
+        return codec.part(part).type().kind() == TypeKind.CHAR
+                && columnType(part).kind() != TypeKind.CHAR;
     }
 
     /** Formats a key with the names of the referencing columns. */

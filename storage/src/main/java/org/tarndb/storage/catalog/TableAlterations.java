@@ -48,7 +48,10 @@ public final class TableAlterations {
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.withColumns(renumber(ordinal, key.columns())))
                         .toList())
-                .droppedColumnNumbers(Stream.concat(table.droppedColumnNumbers().stream(), Stream.of(table.columnNumber(ordinal))).sorted().toList())
+                .droppedColumnNumbers(
+                        Stream.concat(table.droppedColumnNumbers().stream(), Stream.of(table.columnNumber(ordinal)))
+                                .sorted()
+                                .toList())
                 .schemas(table.schemas().withoutColumn(ordinal))
                 .build();
     }
@@ -139,7 +142,9 @@ public final class TableAlterations {
         return table.toBuilder()
                 .primaryKey(table.primaryKey(), table.primaryKeyName().equals(before) ? name : table.primaryKeyName())
                 .checks(table.checks().stream()
-                        .map(check -> check.name().equals(before) ? new CheckDef(name, check.sql(), check.validated()) : check)
+                        .map(check -> check.name().equals(before)
+                                ? new CheckDef(name, check.sql(), check.validated())
+                                : check)
                         .toList())
                 .foreignKeys(table.foreignKeys().stream()
                         .map(key -> key.name().equals(before) ? key.withName(name) : key)

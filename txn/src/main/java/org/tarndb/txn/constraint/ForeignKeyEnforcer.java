@@ -141,7 +141,8 @@ public final class ForeignKeyEnforcer {
     /** As in PostgreSQL, an ON UPDATE rule also applies if the new key is equal but written differently. */
     private static boolean keepsKey(ForeignKeyMapping mapping, byte[] key, byte[] oldRow, byte[] newRow) {
         return Arrays.equals(key, mapping.keyOf(newRow))
-                && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION || mapping.haveIdenticalKeys(oldRow, newRow));
+                && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION
+                        || mapping.haveIdenticalKeys(oldRow, newRow));
     }
 
     /** Prevents new references to a key. Only the writers of the referencing table can add them. */

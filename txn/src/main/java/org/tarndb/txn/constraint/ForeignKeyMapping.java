@@ -35,7 +35,7 @@ final class ForeignKeyMapping {
 
     private final @Nullable IndexEntries supportingIndex;
     private final KeyCodec supportingCodec;
-    /** The layout of the key columns alone, created on first use. */
+    /** The layout of a row with only the key columns, created on first use. */
     private @Nullable RowLayout keyLayout;
 
     private ForeignKeyMapping(TableDef referencing, ForeignKeyDef key, TableDef referenced) {

@@ -138,7 +138,7 @@ final class ReferenceChecks {
             @Nullable FoundRow referencingRow,
             DatabaseVersion tip,
             byte @Nullable [] waitedFor,
- boolean restrict) {
+            boolean restrict) {
         if (referencingRow == null) {
             throw TarnException.internal("expected a referencing row");
         }

@@ -26,7 +26,11 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * @param prefixes the prefixes, none of which starts with another
  * @param filter the condition that a row must also satisfy, or null
  */
-record RowLookup(TableDef table, @Nullable IndexEntries index, List<byte[]> prefixes, @Nullable Predicate<byte[]> filter) {
+record RowLookup(
+        TableDef table,
+        @Nullable IndexEntries index,
+        List<byte[]> prefixes,
+        @Nullable Predicate<byte[]> filter) {
     RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         this(table, index, List.of(prefix), null);
     }
@@ -58,7 +62,11 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, List<byte[]> pref
             return null;
         }
         List<FoundRow> first = new ArrayList<>(1);
-        scan(entries == null ? found.rows() : entries.entries(), found.rows(), SortedStore.empty(), row -> !first.add(row));
+        scan(
+                entries == null ? found.rows() : entries.entries(),
+                found.rows(),
+                SortedStore.empty(),
+                row -> !first.add(row));
         return first.isEmpty() ? null : first.get(0);
     }
 
@@ -139,7 +147,9 @@ record RowLookup(TableDef table, @Nullable IndexEntries index, List<byte[]> pref
                     continue;
                 }
                 byte[] row = index == null ? cursor.value() : requireRow(rows.get(key));
-                if (row != WriteSet.DELETED && (filter == null || filter.test(row)) && !visitor.test(new FoundRow(key, row))) {
+                if (row != WriteSet.DELETED
+                        && (filter == null || filter.test(row))
+                        && !visitor.test(new FoundRow(key, row))) {
                     return;
                 }
             }

@@ -605,7 +605,8 @@ public final class SchemaEditor {
         TableDef table = statement.currentTable(planned);
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
-                statement.changeCatalog(new CatalogChange.AddCheck(table.id(), new CheckDef(name, check.sql(), validated)));
+                statement.changeCatalog(
+                        new CatalogChange.AddCheck(table.id(), new CheckDef(name, check.sql(), validated)));
                 return;
             }
         }

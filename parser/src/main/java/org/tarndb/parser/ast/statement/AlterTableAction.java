@@ -70,7 +70,10 @@ public sealed interface AlterTableAction extends Node {
 
     /** {@code ADD [CONSTRAINT name] ... [ONLINE ...]}. */
     record AddConstraint(
-            TableConstraint constraint, boolean notValid, @Nullable OnlineClause online, Position position) implements AlterTableAction {}
+            TableConstraint constraint,
+            boolean notValid,
+            @Nullable OnlineClause online,
+            Position position) implements AlterTableAction {}
 
     /** {@code RENAME CONSTRAINT constraint TO newName}. */
     record RenameConstraint(Identifier constraint, Identifier newName, Position position) implements AlterTableAction {}

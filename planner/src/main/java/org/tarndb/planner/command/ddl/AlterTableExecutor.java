@@ -19,9 +19,7 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.BoundRowExpression;
 import org.tarndb.planner.constraint.CompiledRowExpression;
@@ -338,18 +336,26 @@ final class AlterTableExecutor {
         String defaultSql = current.columns().get(ordinal).defaultSql();
         Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
         if (defaultSql != null) {
-            Expr source = new ExpressionBinder(ddl.newBindContext(), RowScope.of(table, null), "DEFAULT expressions")
-                    .bind(new SqlParser().parseExpression(defaultSql));
-            require(
-                    Coercions.isAllowed(source.type(), column.type(), Coercions.Context.ASSIGNMENT),
-                    set,
-                    ErrorCode.DATATYPE_MISMATCH,
-                    "has a default that cannot be cast automatically to type " + column.type());
+            Expr source = bindRetained(defaultSql, column, set);
             // A virtual column always shows the value of its expression.
             value = column.generation() == Generation.VIRTUAL ? source : value;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
         convert(column, value);
+    }
+
+    /** Binds the default or generation expression of a column under its new type. */
+    private Expr bindRetained(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+        try {
+            return columns.bind(new SqlParser().parseExpression(sql), table, column, "DEFAULT expressions");
+        } catch (TarnException e) {
+            require(
+                    e.code() != ErrorCode.DATATYPE_MISMATCH,
+                    action,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "has a default that cannot be cast automatically to type " + column.type());
+            throw e;
+        }
     }
 
     private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
@@ -392,7 +398,8 @@ final class AlterTableExecutor {
                 throw new TarnException(
                                 ErrorCode.FEATURE_NOT_SUPPORTED,
                                 "a NOT VALID constraint that existing rows violate is not supported")
-                        .withHint("Correct the rows first. Adding \"" + name + "\" without NOT VALID reports one of them.");
+                        .withHint("Correct the rows first. Adding \"" + name
+                                + "\" without NOT VALID reports one of them.");
             }
             throw e;
         }

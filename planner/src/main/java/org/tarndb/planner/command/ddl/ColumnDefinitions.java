@@ -92,7 +92,8 @@ final class ColumnDefinitions {
             return withIdentity(column, node.identity());
         }
         if (node.generatedAs() != null) {
-            return column.withGeneration(node.stored() ? Generation.STORED : Generation.VIRTUAL).withDefault(ddl.store(node.generatedAs(), table));
+            return column.withGeneration(node.stored() ? Generation.STORED : Generation.VIRTUAL)
+                    .withDefault(ddl.store(node.generatedAs(), table));
         }
         return node.defaultValue() == null ? column : withDefault(column, node.defaultValue());
     }

@@ -76,7 +76,9 @@ final class ExplicitCasts implements SqlRewriter {
                     : null;
         }
         SqlType type = operand instanceof Literal.StringLiteral literal ? coercer.typeOf(literal.value()) : null;
-        return type != null && operandType(type.baseType()).equals(operandType(column.type().baseType()))
+        return type != null
+                        && operandType(type.baseType())
+                                .equals(operandType(column.type().baseType()))
                 ? type.unconstrained()
                 : null;
     }

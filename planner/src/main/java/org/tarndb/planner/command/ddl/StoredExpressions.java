@@ -83,7 +83,11 @@ final class StoredExpressions {
 
     /** Rewrites all expressions of a locked table, after binding them in a catalog that contains {@code table}. */
     static void rewriteBound(DdlContext ddl, TableDef table, Catalog catalog, BoundRewriters rewriters) {
-        BindContext context = BindContext.of(catalog, new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), ddl.session().searchPath().temporarySchema()));
+        BindContext context = BindContext.of(
+                catalog,
+                new SearchPath(
+                        List.of(Catalog.DEFAULT_SCHEMA),
+                        ddl.session().searchPath().temporarySchema()));
         ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
         TableDef current = ddl.current(table);
         rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
@@ -96,7 +100,8 @@ final class StoredExpressions {
         });
     }
 
-    private static void rewrite(SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
+    private static void rewrite(
+            SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
         UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
         List<CheckDef> checks = table.checks().stream()
                 .map(check -> new CheckDef(check.name(), rewrite.apply(check.sql()), check.validated()))

@@ -79,7 +79,9 @@ public final class DdlGenerator {
         if (table.hasPrimaryKey()) {
             elements.add(constraint(table.primaryKeyName()) + primaryKey(table));
         }
-        table.checks().stream().filter(CheckDef::validated).forEach(check -> elements.add(constraint(check.name()) + "CHECK (" + check.sql() + ")"));
+        table.checks().stream()
+                .filter(CheckDef::validated)
+                .forEach(check -> elements.add(constraint(check.name()) + "CHECK (" + check.sql() + ")"));
         return "CREATE TABLE " + name(table) + elements;
     }
 

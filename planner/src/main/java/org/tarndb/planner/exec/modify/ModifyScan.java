@@ -35,7 +35,10 @@ public record ModifyScan(TableModify statement, Plan source) implements Plan {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        Rows rows = context.scope().rows().runPart(() -> statement.write(source, context)).rows();
+        Rows rows = context.scope()
+                .rows()
+                .runPart(() -> statement.write(source, context))
+                .rows();
         return rows == null ? Operator.of(() -> null, () -> {}) : Operator.of(() -> nextBatch(rows), rows::close);
     }
 
