@@ -47,7 +47,8 @@ CREATE TABLE one_column (t text);
 INSERT INTO one_column VALUES (''), ('\.'), (NULL);
 
 CREATE TABLE altered (id int PRIMARY KEY, lit boolean DEFAULT 'f', twice int GENERATED ALWAYS AS (id * 2) VIRTUAL);
-ALTER TABLE altered ALTER lit TYPE text, ADD CHECK (id > 0) NOT VALID, ADD FOREIGN KEY (id) REFERENCES altered NOT VALID;
+ALTER TABLE altered ALTER lit TYPE text, ADD CHECK (id > 0) NOT VALID,
+    ADD FOREIGN KEY (id) REFERENCES altered NOT VALID;
 INSERT INTO altered VALUES (1);
 
 CREATE VIEW a_view AS SELECT 1::bigint AS n;

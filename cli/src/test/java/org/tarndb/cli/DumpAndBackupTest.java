@@ -48,7 +48,6 @@ class DumpAndBackupTest {
         StringBuilder queries = new StringBuilder();
         for (String view : List.of(
                 "schemata",
-                "columns",
                 "table_constraints",
                 "key_column_usage",
                 "referential_constraints",
@@ -59,6 +58,8 @@ class DumpAndBackupTest {
                 "views")) {
             queries.append("TABLE information_schema.").append(view).append(";");
         }
+        // As in PostgreSQL, a reload closes the gaps that dropped columns leave in the numbering.
+        queries.append("SELECT to_jsonb(c) - 'ordinal_position' FROM information_schema.columns c;");
         queries.append("SELECT conname, convalidated FROM pg_constraint;");
         csv("SHOW TABLES", database)
                 .lines()

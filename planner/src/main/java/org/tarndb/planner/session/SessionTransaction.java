@@ -198,7 +198,10 @@ final class SessionTransaction {
         return lockTimeoutNanos;
     }
 
-    /** Sets the lock timeout of this and later transactions. Zero selects the database's timeout, and {@link Waits#NO_DEADLINE} none. */
+    /**
+     * Sets the lock timeout of this and later transactions. Zero selects the database's timeout, and
+     * {@link Waits#NO_DEADLINE} disables it.
+     */
     void setLockTimeoutNanos(long nanos) {
         lockTimeoutNanos = nanos;
         if (open != null) {

@@ -32,7 +32,7 @@ public interface SchemaObject {
         return kind().label() + " \"" + name() + "\"";
     }
 
-    /** Returns the 1-based number that the system views show for a column. Dropping other columns does not change it. */
+    /** Returns a column's 1-based number in the system views. Dropping other columns does not change it. */
     default int columnNumber(int ordinal) {
         return ordinal + 1;
     }

@@ -20,8 +20,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
- * A rewriter that writes out the conversions that a stored expression derives from a column's type, so that they survive
- * a change of that type. The default {@code 'f'} of a BOOLEAN column thus becomes {@code 'false'} in a TEXT column.
+ * A rewriter that writes out the conversions that a stored expression derives from a column's type, so that they
+ * survive a change of that type. The default {@code 'f'} of a BOOLEAN column thus becomes {@code 'false'} as TEXT.
  */
 final class ExplicitCasts implements SqlRewriter {
     private final Coercer coercer;

@@ -44,7 +44,7 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan {
         });
     }
 
-    /** After the last row, runs the data-modifying statements that nothing has read, last to first as PostgreSQL does. */
+    /** After the last row, runs the unread data-modifying statements, last to first as PostgreSQL does. */
     private @Nullable Batch next(Operator rows, ExecutionContext context) {
         Batch batch = rows.next();
         for (int i = subPlans.size() - 1; batch == null && i >= 0; i--) {
