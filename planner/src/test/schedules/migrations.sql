@@ -144,11 +144,12 @@ b: ALTER TABLE t ADD y int
 a: COMMIT
 --> b: 0
 
--- Comments and renamed indexes do not block writers.
-a: CREATE TABLE t (id int); CREATE INDEX i ON t (id)
+-- Comments, renamed indexes and VALIDATE CONSTRAINT do not block writers.
+a: CREATE TABLE t (id int); CREATE INDEX i ON t (id); ALTER TABLE t ADD CONSTRAINT c CHECK (id > 0) NOT VALID
 b: BEGIN; INSERT INTO t VALUES (1)
 --> b: 1
 a: BEGIN; COMMENT ON TABLE t IS 'x'; COMMENT ON COLUMN t.id IS 'y'; ALTER INDEX i RENAME TO j
+a: ALTER TABLE t VALIDATE CONSTRAINT c
 b: INSERT INTO t VALUES (2); COMMIT
 a: COMMIT
 
@@ -169,6 +170,13 @@ b: SELECT setval('s', 201)
 --> b waits
 a: COMMIT
 --> b: error 22003
+
+-- A rollback of ALTER SEQUENCE also undoes the values drawn under the new options.
+a: CREATE SEQUENCE s; SELECT setval('s', 10)
+a: BEGIN; ALTER SEQUENCE s INCREMENT -5; SELECT nextval('s')
+b: SELECT nextval('s')
+a: ROLLBACK
+a: ALTER SEQUENCE s INCREMENT 5; SELECT nextval('s')
 
 -- A locked parent table gains no children, but building an index on it admits them.
 a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (hive int REFERENCES hive ON DELETE CASCADE)

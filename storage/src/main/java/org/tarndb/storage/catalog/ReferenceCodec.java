@@ -9,6 +9,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * An encoder that converts a row's foreign key columns to the referenced key. The referenced columns may have different
@@ -27,7 +28,9 @@ public final class ReferenceCodec {
             parts.add(referenced.part(i));
             SqlType type = referencing.layout().type(key.columns().get(i));
             SqlType target = referenced.part(i).type();
-            same &= type.kind().isCharacter() ? Casts.isIdentity(type, target.unconstrained()) : type.equals(target);
+            same &= (type.kind().isCharacter() && target.kind() != TypeKind.CHAR)
+                    ? Casts.isIdentity(type, target.unconstrained())
+                    : type.equals(target);
         }
         this.table = referencing;
         this.codec = KeyCodec.of(parts, key.columns());
@@ -48,7 +51,7 @@ public final class ReferenceCodec {
         for (int i = 0; i < values.length; i++) {
             values[i] = convertExactly(
                     table.layout().get(row, codec.column(i)),
-                    columnType(i),
+                    ignoresTrailingSpaces(i) ? SqlType.BPCHAR : columnType(i),
                     codec.part(i).type());
             if (values[i] == null) {
                 return null;
@@ -60,6 +63,12 @@ public final class ReferenceCodec {
     /** Converts a value of the referenced key. Returns null if the referencing column cannot hold it. */
     public @Nullable Object referencingValue(int part, @Nullable Object value) {
         return sameTypes ? value : convertExactly(value, codec.part(part).type(), columnType(part));
+    }
+
+    /** Returns whether a part is a CHAR key, whose references can differ in their number of trailing spaces. */
+    public boolean ignoresTrailingSpaces(int part) {
+        return codec.part(part).type().kind() == TypeKind.CHAR
+                && columnType(part).kind() != TypeKind.CHAR;
     }
 
     /** Formats a key with the names of the referencing columns. */

@@ -27,6 +27,7 @@ public final class TableDef implements SchemaObject {
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
+    private final List<Integer> droppedColumnNumbers;
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -61,6 +62,7 @@ public final class TableDef implements SchemaObject {
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
+        this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.schemas = builder.schemas != null
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
@@ -81,6 +83,7 @@ public final class TableDef implements SchemaObject {
                 .options(options)
                 .checks(checks)
                 .foreignKeys(foreignKeys)
+                .droppedColumnNumbers(droppedColumnNumbers)
                 .schemas(schemas);
     }
 
@@ -190,6 +193,20 @@ public final class TableDef implements SchemaObject {
         return schemas.layout();
     }
 
+    /** Returns the {@linkplain #columnNumber numbers} of the dropped columns in ascending order. */
+    public List<Integer> droppedColumnNumbers() {
+        return droppedColumnNumbers;
+    }
+
+    @Override
+    public int columnNumber(int ordinal) {
+        int number = ordinal + 1;
+        for (int dropped : droppedColumnNumbers) {
+            number += dropped <= number ? 1 : 0;
+        }
+        return number;
+    }
+
     RowSchemas schemas() {
         return schemas;
     }
@@ -256,7 +273,11 @@ public final class TableDef implements SchemaObject {
                         && name().equals(other.name())
                         && columns.equals(other.columns)
                         && primaryKey().equals(other.primaryKey())
-                        && checks().equals(other.checks()));
+                        && (checks() == other.checks() || conditions().equals(other.conditions())));
+    }
+
+    private List<String> conditions() {
+        return checks().stream().map(CheckDef::sql).toList();
     }
 
     TableDef withIndex(IndexDef index) {
@@ -347,6 +368,7 @@ public final class TableDef implements SchemaObject {
         private SortedMap<String, String> options = Collections.emptySortedMap();
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
+        private List<Integer> droppedColumnNumbers = List.of();
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, TableName name) {
@@ -396,6 +418,11 @@ public final class TableDef implements SchemaObject {
         }
 
         /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
+        Builder droppedColumnNumbers(List<Integer> changed) {
+            droppedColumnNumbers = changed;
+            return this;
+        }
+
         Builder schemas(RowSchemas changed) {
             schemas = changed;
             return this;

@@ -407,13 +407,16 @@ public final class RunningStatement {
 
     /** Returns false if a change to a table's name, columns or constraints lacks the lock that rule S1 requires. */
     private boolean excludesWritersFor(CatalogChange change) {
-        boolean redefines = change instanceof CatalogChange.AlterTable alter
-                ? !(alter.change() instanceof TableChange.RenameIndex)
-                : change instanceof CatalogChange.DropTable
-                        || change instanceof CatalogChange.AddCheck
-                        || change instanceof CatalogChange.DropCheck
-                        || change instanceof CatalogChange.AddForeignKey
-                        || change instanceof CatalogChange.DropForeignKey;
+        TableDef table = catalog().table(change.tableId());
+        boolean redefines = change instanceof CatalogChange.DropTable
+                || change instanceof CatalogChange.DropCheck
+                || change instanceof CatalogChange.DropForeignKey
+                || (change instanceof CatalogChange.AlterTable alter
+                        && !(alter.change() instanceof TableChange.RenameIndex))
+                || (change instanceof CatalogChange.AddCheck check
+                        && (table == null || !table.hasConstraint(check.check().name())))
+                || (change instanceof CatalogChange.AddForeignKey key
+                        && (table == null || table.foreignKey(key.key().id()) == null));
         return !redefines
                 || transaction
                         .context()

@@ -101,7 +101,8 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return lock(name, type, ifExists, LockMode.ACCESS_EXCLUSIVE);
     }
 
-    private @Nullable SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
+    @Nullable
+    SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
         if (ifExists && names().find(name) == null) {
             skipMissing(type, name.toString());
             return null;
@@ -119,11 +120,6 @@ record DdlContext(SessionControl session, StatementScope scope) {
     @Nullable
     SchemaObject lockToAlter(QualifiedName name, ObjectType type, boolean ifExists) {
         return lock(name, actualType(name, type), ifExists);
-    }
-
-    /** Locks an object against other DDL without blocking its writers. */
-    SchemaObject lockToComment(QualifiedName name, ObjectType type) {
-        return Objects.requireNonNull(lock(name, type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
     }
 
     /** Returns the type of the view or sequence that a name of type TABLE denotes, and otherwise the given type. */

@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Objects;
+import org.tarndb.txn.lock.LockMode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -229,14 +231,18 @@ final class ObjectCommands {
         }
         Identifier member = node.member();
         if (member == null) {
-            return ObjectAddress.of(ddl.lockToComment(node.name(), node.type()));
+            return ObjectAddress.of(lockToComment(ddl, node, node.type()));
         }
-        SchemaObject relation = ddl.lockToComment(node.name(), ddl.actualType(node.name(), ObjectType.TABLE));
+        SchemaObject relation = lockToComment(ddl, node, ddl.actualType(node.name(), ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             NameResolver.requireColumn(relation, member);
             return ObjectAddress.column(relation, member.text());
         }
         return requireConstraint(relation, member);
+    }
+
+    private static SchemaObject lockToComment(DdlContext ddl, Comment node, ObjectType type) {
+        return Objects.requireNonNull(ddl.lock(node.name(), type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
     }
 
     static ObjectAddress requireConstraint(SchemaObject relation, Identifier member) {

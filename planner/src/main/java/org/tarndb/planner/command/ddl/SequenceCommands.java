@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.version.SequencePosition;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -104,11 +105,13 @@ final class SequenceCommands {
                     .restartSequence(
                             changed, requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved));
         } else {
-            requireInRange(
-                    "RESTART",
-                    ddl.session().database().sequences().position(sequence).value(),
-                    resolved);
-            ddl.schema().replaceObject(changed);
+            SequencePosition position = ddl.session().database().sequences().position(sequence);
+            requireInRange("RESTART", position.value(), resolved);
+            if (resolved.equals(sequence.options())) {
+                ddl.schema().replaceObject(changed);
+            } else {
+                ddl.schema().continueSequence(changed, position);
+            }
         }
     }
 

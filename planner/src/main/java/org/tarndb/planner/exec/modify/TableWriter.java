@@ -129,7 +129,11 @@ public final class TableWriter {
         if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
             return false;
         }
-        writer.update(conflict, encodeUpdated(action, conflict.row()));
+        byte[] updated = encodeUpdated(action, conflict.row());
+        if (rows.isModified(table, conflict.key())) {
+            return false; // A subquery has run a statement in WITH that changed the row.
+        }
+        writer.update(conflict, updated);
         return true;
     }
 
