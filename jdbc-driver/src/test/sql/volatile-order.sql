@@ -277,3 +277,22 @@ SELECT count(setseed(0.5));
 SELECT (SELECT array_agg(random()) FROM generate_series(1, 10))
     = ARRAY(SELECT unnest(ARRAY[x, y]) FROM pairs ORDER BY i);
 --> true
+
+-- A cursor evaluates only the rows that are fetched.
+
+SELECT setval('s', 1);
+--> 1
+BEGIN;
+DECLARE lazy CURSOR FOR SELECT id, nextval('s') FROM t ORDER BY id;
+SELECT currval('s');
+--> 1
+FETCH 2 FROM lazy;
+--> 1|2
+--> 2|3
+SELECT nextval('s');
+--> 4
+FETCH 1 FROM lazy;
+--> 3|5
+COMMIT;
+SELECT currval('s');
+--> 5

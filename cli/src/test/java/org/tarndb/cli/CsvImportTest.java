@@ -1,9 +1,17 @@
 package org.tarndb.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,24 +27,101 @@ class CsvImportTest {
     Path directory;
 
     private String importOf(String content) throws IOException {
-        return "\\import '" + Files.writeString(directory.resolve("in.csv"), content) + "' t\n";
-    }
+        return importOf(content.getBytes(UTF_8), "");
+}
+
+private String importOf(byte[] content, String options) throws IOException {
+return "\\import '" + Files.write(directory.resolve("in.csv"), content) + "' t " + options + "\n";
+}
+
+private static void assertFails(String script, String problem, int line) {
+ShellRun run = ShellRun.of(script);
+assertEquals(1, run.exitCode());
+assertTrue(run.err().contains(problem) && run.err().contains("line " + line) && run.err().contains("Hint: "), run.err());
+}
+
+private static byte[] gzip(byte[] content) throws IOException {
+ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+try (GZIPOutputStream out = new GZIPOutputStream(bytes)) { out.write(content); }
+return bytes.toByteArray();
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"12E3", "7e10", "007", "+1", "-0.0", "1.10", "1.", " 1", "1 ", "NaN", "f", "12:30", "0x1F", "1_000", "123456789012345678901234567890", "01/02/2024", "\\.", "NULL", "\uD83D\uDFFF"})
+void keepsValue(String value) throws IOException {
+assertEquals("count\n1\n", csv(importOf("v\n" + value + "\n") + "SELECT count(*) FROM t WHERE v::text = '" + value + "'"));
+}
+
+@ParameterizedTest
+@ValueSource(strings = {"delimiter=';'", "delimiter=;", "'delimiter=;' encoding=utf8"})
+void asksForAmbiguousDelimiter(String option) throws IOException {
+String content = "Name;Preis, netto\nTee;3,50\n";
+assertFails(importOf(content), "delimiter=',' or delimiter=';'", 1);
+assertFails(importOf(content + "Zimt;4,20;x\n"), "ambiguous", 1);
+assertEquals("name,preis_netto\nTee,\"3,50\"\n", csv(importOf(content.getBytes(UTF_8), option) + "TABLE t"));
+}
+
+@Test
+void rulesOutDelimiterThatFitsNoRow() throws IOException {
+assertEquals("name,a_b_c\nTee,3\n", csv(importOf("Name;a, b, c\r\nTee;3\r\n") + "TABLE t"));
+}
+
+@ParameterizedTest
+@CsvSource({"UTF-8,", "UTF-16LE,", "UTF-16BE,", "UTF-32LE,", "windows-1252,encoding=WIN1252", "UTF-16LE,encoding=UTF-16LE"})
+void loadsEncodingsAndGzip(String encoding, @Nullable String option) throws IOException {
+byte[] content = ((option == null ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n").getBytes(encoding);
+for (byte[] file : List.of(content, gzip(content))) {
+assertEquals("preis_netto,größe\n3 €,1\n", csv(importOf(file, option == null ? "" : option) + "TABLE t"));
+}
+}
+
+@Test
+void errorsGiveLineAndHint() throws IOException {
+assertFails(importOf(("a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä").getBytes(ISO_8859_1), ""), "not valid UTF-8", 5002);
+assertFails(importOf("a,b\n1,2".getBytes(UTF_16LE), ""), "encoding=", 1);
+assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), ""), "gzip", 1);
+assertFails(importOf("\"a\nb\",c\n1,2\n1,2,3\n"), "extra data", 4);
+assertFails(importOf("a,b\n1,2\n\"3,4\n5,6\n"), "invalid CSV", 3);
+assertFails(importOf("a,b\n1,2\n\"3\"x,4\n"), "invalid CSV", 3);
+assertFails(importOf("\na,b\n"), "no header", 1);
+assertFails("CREATE TABLE t (a int);\n" + importOf("a\n1\nx\n"), "integer", 3);
+assertFails("CREATE TABLE t (a int);\n" + importOf("b\n1\n"), "\"b\"", 1);
+}
+
+@ParameterizedTest
+@CsvSource(delimiter = '|', textBlock = """
+            numeric(5,2)   | 1.500                    | 1.505
+            numeric(5)     | 12.0                     | 12.5
+            date           | 2024-01-01 00:00:00+01   | 2024-01-01 00:30
+            timestamp      | 2024-01-01 10:00:00.5    | 2024-01-01 10:00+02
+            timestamptz(0) | 2024-01-01 10:00:00.0+02 | 2024-01-01 10:00:00.5+02
+            """)
+void rejectsValueThatColumnWouldChange(String type, String exact, String inexact) throws IOException {
+assertFails("CREATE TABLE t (a " + type + ");\n" + importOf("a\n" + exact + "\n" + inexact), "exactly", 3);
+}
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             1;-9223372036854775808;;""               | bigint
             1;9223372036854775808                    | numeric
-            1;2.50;.5;1e-3                           | numeric
+            1;2.50;-0.5;1.10                         | numeric
+            12E3;4471;7e10                           | text
+            1;.5                                     | text
+            1;-0                                     | text
+            1; 2                                     | text
+            f;t                                      | text
+            10:00                                    | text
             1;007                                    | text
             +4912345                                 | text
-            true;FALSE;t                             | boolean
+            true;FALSE                               | boolean
             true;1                                   | text
             2024-02-29                               | date
             2023-02-29                               | text
-            2024-01-01;2024-01-01T10:00              | timestamp without time zone
+            2024-01-01;2024-01-01T10:00              | text
+            2024-01-01 09:00;2024-01-01T10:00        | timestamp without time zone
             2024-01-01 10:00Z;2024-01-01 10:00+02:00 | timestamp with time zone
             2024-01-01 10:00Z;2024-01-01 10:00       | text
-            10:00;23:59:59.5                         | time without time zone
+            10:00:00;23:59:59.5                      | time without time zone
             0b5e0f6e-0000-0000-0000-000000000000     | uuid
             ;                                        | text
             """)

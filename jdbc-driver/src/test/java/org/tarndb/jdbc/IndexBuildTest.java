@@ -175,7 +175,7 @@ class IndexBuildTest {
                 throw new IllegalStateException("listener failure");
             });
             SQLException e = assertThrows(SQLException.class, () -> statement.execute(CREATE_SLOWLY));
-            assertEquals("38000", e.getSQLState());
+            assertEquals("08007", e.getSQLState());
             assertTrue(String.valueOf(e.getMessage()).contains("listener failure"), e.getMessage());
         }
         run(connection, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
@@ -194,7 +194,7 @@ class IndexBuildTest {
             });
             Sql.await(() -> statement.getWarnings() != null);
             runner[0].interrupt();
-            assertEquals("57014", failure(create).getSQLState());
+            assertEquals("08007", failure(create).getSQLState());
             awaitPhase("SCANNING");
         }
     }

@@ -244,7 +244,7 @@ class OnlineConstraintsTest {
         Future<Integer> work = executor.submit(() -> run(other, build.sql + THROTTLED));
         awaitPhase("SCANNING");
         other.close();
-        assertEquals("08003", failure(work).getSQLState());
+        assertEquals("08007", failure(work).getSQLState());
         run(connection, "ALTER INDEX c SET (max_rows_per_second = DEFAULT)");
         awaitPhase("DONE");
         assertActive(build);
@@ -258,7 +258,7 @@ class OnlineConstraintsTest {
         Future<Integer> work = executor.submit(() -> run(other, build.sql + THROTTLED));
         awaitPhase("SCANNING");
         run(connection, "SHUTDOWN");
-        assertEquals("08006", failure(work).getSQLState());
+        assertEquals("08007", failure(work).getSQLState());
         other.close();
         connection.close();
         connection = DriverManager.getConnection(url);

@@ -3,6 +3,14 @@ package org.tarndb.cli.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.tarndb.parser.Identifiers.quote;
 
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.Set;
+import java.nio.charset.Charset;
+import java.io.Reader;
 import com.google.common.io.ByteStreams;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
@@ -40,14 +48,27 @@ import org.tarndb.parser.print.SqlPrinter;
 /** The import of a CSV file with a header line. A first pass infers the column types, and COPY loads the rows. */
 final class CsvImport {
     private static final String UNDEFINED_TABLE = "42P01";
-    private static final char BYTE_ORDER_MARK = 0xFEFF;
+private static final String UNDEFINED_COLUMN = "42703";
+private static final String BAD_FORMAT = "22P04";
+    private static final String DELIMITERS = ",;\t|";
+/** The number of rows that can rule out a delimiter. */
+private static final int SAMPLE_ROWS = 1000;
+/** Bounds the memory for a file without line breaks. No table has this many columns. */
+private static final int MAX_DELIMITERS = 100_000;
+
+private static final Pattern SCALE = Pattern.compile("(-?\\d+)\\)");
+private static final Pattern DECIMAL = Pattern.compile(" *[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,4})? *");
 
     private final Client client;
     private final Output output;
     private final Path path;
     private final String table;
 
-    private char delimiter;
+    private Charset encoding = UTF_8;
+/** Zero until it is specified or detected. */
+private char delimiter;
+/** The number of characters to load. */
+private long length = Long.MAX_VALUE;
     /** The quoted column names, in the order of the file. */
     private final List<String> columns = new ArrayList<>();
     /** The SQL type of each of the table's columns, by quoted name. */
@@ -55,12 +76,44 @@ final class CsvImport {
 
     private long rowCount;
 
-    CsvImport(Client client, Output output, Path path, String table) {
+    CsvImport(Client client, Output output, Path path, String table, List<String> options) {
         this.client = client;
         this.output = output;
         this.path = path;
         this.table = table;
-    }
+options.forEach(this::setOption);
+}
+
+private void setOption(String option) {
+int equals = option.indexOf('=');
+String value = option.substring(equals + 1).replaceFirst("^(['\"])(.+)\\1$", "$2");
+switch (option.substring(0, equals + 1).toLowerCase(Locale.ROOT)) {
+case "delimiter=" -> delimiter = parseDelimiter(value);
+case "encoding=" -> encoding = parseEncoding(value);
+default -> throw MetaCommand.IMPORT.usageError();
+}
+}
+
+private static char parseDelimiter(String value) {
+return switch (value) {
+case "" -> ';'; // The shell removes a semicolon from the end of a command.
+case "tab", "\\t" -> '\t';
+default -> {
+if (value.length() != 1 || value.equals("\"")) {
+throw new IllegalArgumentException("delimiter must be \"tab\" or one character other than a double quote");
+}
+yield value.charAt(0);
+}
+};
+}
+
+private static Charset parseEncoding(String name) {
+try {
+return Charset.forName(name.replaceFirst("(?i)^win(?=\\d)", "windows-"));
+} catch (IllegalArgumentException e) {
+throw new IllegalArgumentException("unknown encoding \"" + name + "\"\n  Hint: Use a name such as windows-1252, ISO-8859-1 or Shift_JIS.", e);
+}
+}
 
     void run() throws SQLException, IOException {
         if (Files.exists(path) && !Files.isRegularFile(path)) {
@@ -68,18 +121,15 @@ final class CsvImport {
         }
         try (FileChannel file = FileChannel.open(path)) {
             boolean exists = describeTable();
-            Iterator<CsvRecord> records = readHeader(file);
-            if (exists) {
-                copy(file);
-            } else {
-                inferTypes(records, file);
-                createAndCopy(file);
-            }
+            if (delimiter == 0) { delimiter = detectDelimiter(file); }
+analyze(file, exists);
+if (exists) { copy(file); } else { createAndCopy(file); }
             output.status("COPY " + rowCount);
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         } catch (CsvParseException e) {
-            throw new IllegalArgumentException("invalid CSV file \"" + path + "\": " + e.getMessage(), e);
+            throw new IllegalArgumentException("invalid CSV file \"" + path + "\": " + e.getMessage()
+ + (e.getCause() == null ? "" : ": " + e.getCause().getMessage()) + "\n  Hint: " + formatHint(), e);
         }
     }
 
@@ -105,53 +155,101 @@ final class CsvImport {
         }
     }
 
-    /**
-     * Returns the file size without trailing blank lines. A one-column file keeps them, because they are NULL values.
-     */
-    private long contentSize(FileChannel file) throws IOException {
-        long size = file.size();
-        ByteBuffer last = ByteBuffer.allocate(1);
-        while (columns.size() > 1
-                && size > 0
-                && file.read(last.clear(), size - 1) == 1
-                && "\r\n".indexOf(last.get(0)) >= 0) {
-            size--;
-        }
-        return size;
-    }
+    /** Chooses among the delimiters in the header. One is ruled out only if no sampled row has it equally often. */
+private char detectDelimiter(FileChannel file) throws IOException {
+Reader text = new BufferedReader(new CsvText(file, encoding, length));
+List<Character> inHeader = delimitersOfRecord(text);
+Set<Character> candidates = new TreeSet<>(inHeader);
+if (candidates.size() <= 1) {
+return inHeader.isEmpty() ? ',' : inHeader.get(0);
+}
+Set<Character> fitting = new TreeSet<>();
+for (int row = 0; row < SAMPLE_ROWS; row++) {
+List<Character> inRow = delimitersOfRecord(text);
+candidates.stream().filter(c -> Collections.frequency(inRow, c) == Collections.frequency(inHeader, c)).forEach(fitting::add);
+}
+if (fitting.size() != 1) {
+throw new IllegalArgumentException(CsvText.message("delimiter of \"" + path + "\" is ambiguous", 1,
+(fitting.isEmpty() ? candidates : fitting).stream().map(CsvImport::describe).collect(Collectors.joining(" or ", "Add ", " after the table name."))));
+}
+return fitting.iterator().next();
+}
 
-    private BufferedReader rewind(FileChannel file) throws IOException {
-        InputStream content = ByteStreams.limit(Channels.newInputStream(file.position(0)), contentSize(file));
-        BufferedReader reader = new BufferedReader(new InputStreamReader(content, UTF_8.newDecoder()));
-        reader.mark(1);
-        if (reader.read() != BYTE_ORDER_MARK) {
-            reader.reset();
-        }
-        return reader;
-    }
+/** Reads one record and returns the possible delimiters outside its quotes. */
+private static List<Character> delimitersOfRecord(Reader text) throws IOException {
+List<Character> found = new ArrayList<>();
+boolean quoted = false;
+for (int c; (c = text.read()) >= 0 && (quoted || (c != '\n' && c != '\r')); ) {
+quoted ^= c == '"';
+if (!quoted && DELIMITERS.indexOf(c) >= 0 && found.size() < MAX_DELIMITERS) {
+found.add((char) c);
+}
+}
+return found;
+}
 
-    /** Determines the delimiter and the column names, and returns the remaining records. */
-    private Iterator<CsvRecord> readHeader(FileChannel file) throws IOException {
-        String line = rewind(file).readLine();
-        if (line == null || line.isEmpty()) {
-            throw new IllegalArgumentException("\"" + path + "\" has no header line");
-        }
-        String unquoted = line.replaceAll("\"[^\"]*\"", "");
-        delimiter = Collections.max(
-                List.of(',', '\t', ';', '|'),
-                Comparator.comparingLong(candidate ->
-                        unquoted.chars().filter(c -> c == candidate).count()));
-        // COPY reports malformed rows, with their line and column.
-        Iterator<CsvRecord> records = CsvReader.builder()
-                .fieldSeparator(delimiter)
-                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .allowExtraCharsAfterClosingQuote(true)
-                .ofCsvRecord(rewind(file))
-                .iterator();
-        records.next().getFields().forEach(this::addColumn);
-        return records;
-    }
+private static String describe(char delimiter) {
+return delimiter == '\t' ? "delimiter=tab" : "delimiter='" + delimiter + "'";
+}
+
+private String formatHint() {
+return "Quote each field that contains a delimiter, a quote or a line break, or replace " + describe(delimiter) + " after the table name.";
+}
+
+/** Reads the headings, and infers the types of a new table or checks the values for an existing one. */
+private void analyze(FileChannel file, boolean exists) throws SQLException, IOException {
+CsvText text = new CsvText(file, encoding, length);
+// COPY reports rows with the wrong number of fields, with their line and column.
+Iterator<CsvRecord> records = CsvReader.builder()
+.fieldSeparator(delimiter)
+.commentCharacter(Character.MAX_VALUE)
+.extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+.missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+.allowUnclosedQuote(false)
+.ofCsvRecord(text)
+.iterator();
+CsvRecord header = records.hasNext() ? records.next() : null;
+if (header == null || header.getStartingLineNumber() != 1) {
+throw new IllegalArgumentException(CsvText.message("\"" + path + "\" has no header", 1, "Start the file with the column names."));
+}
+header.getFields().forEach(this::addColumn);
+InferredType[] inferred = new InferredType[columns.size()];
+Arrays.fill(inferred, InferredType.UNKNOWN);
+List<Predicate<String>> losses = columns.stream().map(column -> lossyValues(types.getOrDefault(column, ""))).toList();
+try (Progress bar = progress("analyzing", file)) {
+while (records.hasNext()) {
+client.checkCanceled();
+CsvRecord record = records.next();
+for (int i = 0; i < Math.min(inferred.length, record.getFieldCount()); i++) {
+String value = record.getField(i);
+if (!exists) {
+inferred[i] = inferred[i].widen(value);
+} else if (losses.get(i).test(value)) {
+throw new IllegalArgumentException(CsvText.message("column " + columns.get(i) + " of type " + types.get(columns.get(i)) + " cannot hold \"" + value + "\" exactly", record.getStartingLineNumber(), "Change the column's type, or use COPY to convert the values."));
+}
+}
+}
+}
+for (int i = 0; !exists && i < inferred.length; i++) {
+types.put(columns.get(i), inferred[i].sql());
+}
+// Blank lines at the end are ignored, except in a file of one column, where they are null values.
+length = columns.size() > 1 ? text.trimmedLength() : length;
+}
+
+/** Returns a test for the values that a type accepts only by dropping digits, a time of day or an offset. */
+private static Predicate<String> lossyValues(String type) {
+Matcher scale = SCALE.matcher(type);
+if (type.startsWith("numeric") && scale.find()) {
+int digits = Integer.parseInt(scale.group(1));
+return value -> DECIMAL.matcher(value).matches() && new BigDecimal(value.strip()).stripTrailingZeros().scale() > digits;
+}
+if (type.startsWith("time")) {
+String fraction = ":\\d\\d\\.\\d{" + (scale.find() ? scale.group(1) : "6") + "}\\d*[1-9]";
+return Pattern.compile(fraction + (type.contains("without") ? "|:\\d\\d(\\.\\d+)? ?(Z|[+-]\\d)" : "")).asPredicate();
+}
+return type.equals("date") ? Pattern.compile("[ T](?=\\d\\d?:)[0:.]*[1-9]").asPredicate() : value -> false;
+}
 
     /** Converts a heading such as "Order ID" to {@code order_id}, unless the table has a column of the exact name. */
     private void addColumn(String heading) {
@@ -167,22 +265,7 @@ final class CsvImport {
         columns.add(name);
     }
 
-    private void inferTypes(Iterator<CsvRecord> records, FileChannel file) throws SQLException {
-        InferredType[] inferred = new InferredType[columns.size()];
-        Arrays.fill(inferred, InferredType.UNKNOWN);
-        try (Progress bar = progress("analyzing", file)) {
-            while (records.hasNext()) {
-                client.checkCanceled();
-                CsvRecord record = records.next();
-                for (int i = 0; i < Math.min(inferred.length, record.getFieldCount()); i++) {
-                    inferred[i] = inferred[i].widen(record.getField(i));
-                }
-            }
-        }
-        for (int i = 0; i < inferred.length; i++) {
-            types.put(columns.get(i), inferred[i].sql());
-        }
-    }
+    
 
     private void createAndCopy(FileChannel file) throws SQLException, IOException {
         String create = "CREATE TABLE " + table
@@ -212,13 +295,23 @@ final class CsvImport {
                 .filter(column -> !types.getOrDefault(column, "text").matches("text|bpchar|character.*"))
                 .forEach(forceNull::add);
         String sql = "COPY " + table + " (" + String.join(", ", columns)
-                + ") FROM STDIN (FORMAT csv, HEADER, DELIMITER '" + delimiter + "'" + forceNull + ")";
-        client.run(statement -> {
-            BufferedReader data = rewind(file);
-            try (Progress bar = progress("loading", file)) {
-                rowCount = client.driver().copyIn(statement, sql, data);
-            }
-        });
+                + ") FROM STDIN (FORMAT csv, HEADER, DELIMITER " + SqlPrinter.quoteLiteral(String.valueOf(delimiter)) + forceNull + ")";
+        try (Progress bar = progress("loading", file)) {
+client.run(statement -> rowCount = client.driver().copyIn(statement, sql, new CsvText(file, encoding, length)));
+} catch (SQLException e) {
+throw withHint(client.driver().translate(e, ""));
+}
+}
+
+private SQLException withHint(SQLException error) {
+String state = String.valueOf(error.getSQLState());
+String message = String.valueOf(error.getMessage());
+String hint = switch (state) {
+case BAD_FORMAT -> formatHint();
+case UNDEFINED_COLUMN -> "The headings in line 1 must name columns of the table.";
+default -> state.matches("2[23]...") ? "Correct the line, or import the file into a new table." : null;
+};
+return hint == null || message.contains("Hint:") ? error : new SQLException(message + "\n  Hint: " + hint, state, error.getErrorCode());
     }
 
     private Progress progress(String phase, FileChannel file) {

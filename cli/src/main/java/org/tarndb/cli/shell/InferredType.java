@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The column types that a CSV import can infer. A type is chosen only if it loses no information. */
+/** The column types that a CSV import can infer. A type is chosen only if the text has no other meaning. */
 enum InferredType {
     /** The type of a column in which all values so far were empty. */
     UNKNOWN,
@@ -22,12 +22,13 @@ enum InferredType {
 
     private static final String DATE_SYNTAX = "\\d{4}-(?:0[1-9]|1[0-2])-[0-3]\\d";
     private static final String TIME_SYNTAX = "(?:[01]\\d|2[0-3]):[0-5]\\d(?::[0-5]\\d(?:\\.\\d{1,6})?)?";
-    /** Excludes leading zeros and plus signs, which indicate postal codes or telephone numbers. */
-    private static final Pattern NUMBER_TEXT =
-            Pattern.compile("-?(?:(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?|\\.\\d{1,999})(?:[eE][+-]?\\d{1,3})?");
+    /** Matches only what PostgreSQL prints. Leading zeros, plus signs and exponents may be part of codes. */
+private static final Pattern NUMBER_TEXT = Pattern.compile("(?!-[0.]+$)-?(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?");
 
-    private static final Pattern TIME_TEXT = Pattern.compile(TIME_SYNTAX);
-    private static final Pattern TIMESTAMP_TEXT = Pattern.compile(DATE_SYNTAX + "(?:[ T]" + TIME_SYNTAX + ")?");
+    /** Requires seconds, because 12:30 may also be a duration or a score. */
+private static final Pattern TIME_TEXT = Pattern.compile("(?=.{8})" + TIME_SYNTAX);
+private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
+    private static final Pattern TIMESTAMP_TEXT = Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX);
     private static final Pattern TIMESTAMPTZ_TEXT =
             Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX + "(?:Z|[+-](?:0\\d|1[0-5])(?::?[0-5]\\d)?)");
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -44,7 +45,7 @@ enum InferredType {
                         .findFirst()
                         .orElseThrow();
             case BIGINT -> NUMERIC.widen(value);
-            case DATE -> TIMESTAMP.widen(value);
+            
             default -> TEXT;
         };
     }
@@ -59,11 +60,10 @@ enum InferredType {
             case BOOLEAN ->
                 value.equalsIgnoreCase("true")
                         || value.equalsIgnoreCase("false")
-                        || value.equals("t")
-                        || value.equals("f");
+                        ;
             case BIGINT -> isLong(value);
             case NUMERIC -> NUMBER_TEXT.matcher(value).matches();
-            case DATE -> value.length() == "yyyy-mm-dd".length() && TIMESTAMP.accepts(value);
+            case DATE -> DATE_TEXT.matcher(value).matches() && dayExists(value);
             case TIME -> TIME_TEXT.matcher(value).matches();
             case TIMESTAMP -> TIMESTAMP_TEXT.matcher(value).matches() && dayExists(value);
             case TIMESTAMPTZ -> TIMESTAMPTZ_TEXT.matcher(value).matches() && dayExists(value);

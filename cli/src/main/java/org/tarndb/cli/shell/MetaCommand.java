@@ -16,7 +16,7 @@ enum MetaCommand {
     DI("[PATTERN]", "List indexes"),
     BUILDS("", "List online index builds"),
     CONNECTIONS("", "List the server's connections"),
-    IMPORT("FILE TABLE", "Load a CSV file, creating the table if necessary"),
+    IMPORT("FILE TABLE [OPT...]", "Load a CSV file; options: delimiter=C, encoding=NAME"),
     I("FILE", "Run a script"),
     O("[FILE]", "Send results to a file, or back to standard output"),
     G("", "Run the current or previous statement"),
@@ -98,7 +98,7 @@ enum MetaCommand {
     static String help() {
         return Arrays.stream(values())
                         .map(command ->
-                                String.format(Locale.ROOT, "%-25s %s\n", command.synopsis(), command.description))
+                                String.format(Locale.ROOT, "%-27s %s\n", command.synopsis(), command.description))
                         .collect(Collectors.joining())
                 + "\nEnd SQL with a semicolon. Tab completes, Ctrl-R searches, Ctrl-C cancels.";
     }

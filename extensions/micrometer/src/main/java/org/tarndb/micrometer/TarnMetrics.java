@@ -1,5 +1,6 @@
 package org.tarndb.micrometer;
 
+import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -24,10 +25,11 @@ import org.tarndb.storage.metrics.Metrics;
  * are zero while the database is closed. Thread-safe.
  */
 public final class TarnMetrics implements MeterBinder, AutoCloseable {
+    private final ReentrantLock lock = new ReentrantLock();
     private final DataSource dataSource;
     private final Tags tags;
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final List<Runnable> removals = new ArrayList<>();
 
     /** Creates a binder whose tags distinguish this database from others. The data source may be a pool. */
@@ -42,7 +44,9 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
      * @throws IllegalStateException if connecting fails
      */
     @Override
-    public synchronized void bindTo(MeterRegistry registry) {
+    public void bindTo(MeterRegistry registry) {
+lock.lock();
+try {
         try (Connection connection = dataSource.getConnection()) {
             if (connection.isWrapperFor(MetricsProbe.class)) {
                 Supplier<Optional<Metrics>> source =
@@ -55,7 +59,10 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
         } catch (SQLException e) {
             throw new IllegalStateException("could not read the database metrics", e);
         }
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     private Meter register(Metrics.Metric metric, Supplier<Optional<Metrics>> source, MeterRegistry registry) {
         String name = metric.name();
@@ -85,8 +92,13 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
 
     /** Removes the meters from all registries. */
     @Override
-    public synchronized void close() {
+    public void close() {
+lock.lock();
+try {
         removals.forEach(Runnable::run);
         removals.clear();
-    }
+    } finally {
+lock.unlock();
+}
+}
 }

@@ -1,5 +1,6 @@
 package org.tarndb.replication;
 
+import org.tarndb.storage.error.TarnException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -395,7 +396,11 @@ final class RaftNode implements AutoCloseable {
     }
 
     private static void await(CompletableFuture<RaftClientReply> reply, Cancellation cancellation) throws IOException {
-        Calls.requireSuccess(Calls.await(reply, Long.MAX_VALUE, cancellation));
+        try {
+Calls.requireSuccess(Calls.await(reply, Long.MAX_VALUE, cancellation));
+} catch (TarnException e) {
+throw e.asUnknownOutcome("change to the cluster may still take effect");
+}
     }
 
     @Override

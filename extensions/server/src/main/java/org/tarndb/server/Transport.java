@@ -1,5 +1,7 @@
 package org.tarndb.server;
 
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.EOFException;
 import java.io.IOException;
@@ -24,6 +26,8 @@ import org.tarndb.server.protocol.MessageWriter;
 final class Transport implements AutoCloseable {
     private static final int READ_AHEAD_BYTES = 32 << 10;
 
+    private final ReentrantLock lock = new ReentrantLock();
+private final Condition readAheadEnded = lock.newCondition();
     private final Socket socket;
     private final MessageReader in;
     private final MessageWriter out;
@@ -34,10 +38,10 @@ final class Transport implements AutoCloseable {
     private volatile boolean reading;
     private volatile boolean writing;
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private boolean readingAhead;
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private ByteBuffer ahead = ByteBuffer.allocate(0);
 
     Transport(Socket socket, MessageMemory incoming, MessageMemory outgoing) throws IOException {
@@ -97,11 +101,11 @@ final class Transport implements AutoCloseable {
         }
     }
 
-    private synchronized int takeReadAhead(byte[] bytes, int offset, int length) throws IOException {
+    private int takeReadAhead(byte[] bytes, int offset, int length) throws IOException {
+lock.lock();
+try {
         try {
-            while (readingAhead && !ahead.hasRemaining()) {
-                wait();
-            }
+            while (readingAhead && !ahead.hasRemaining()) { readAheadEnded.await(); }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException();
@@ -109,15 +113,23 @@ final class Transport implements AutoCloseable {
         int count = Math.min(length, ahead.remaining());
         ahead.get(bytes, offset, count);
         return count;
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     /** Reads once on another thread while the connection's thread is busy, because only a read reveals a disconnect. */
-    synchronized void readAhead(Executor executor, Runnable onDisconnect) {
+    void readAhead(Executor executor, Runnable onDisconnect) {
+lock.lock();
+try {
         if (!reading && !readingAhead && ahead.remaining() < READ_AHEAD_BYTES) {
             executor.execute(() -> readAhead(onDisconnect));
             readingAhead = true;
         }
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     private void readAhead(Runnable onDisconnect) {
         try {
@@ -126,19 +138,25 @@ final class Transport implements AutoCloseable {
             if (count < 0) {
                 throw new EOFException();
             }
-            synchronized (this) {
+            lock.lock();
+try {
                 ahead = ByteBuffer.allocate(ahead.remaining() + count)
                         .put(ahead)
                         .put(bytes, 0, count)
                         .flip();
-            }
+            } finally {
+lock.unlock();
+}
         } catch (IOException | OutOfMemoryError e) {
             onDisconnect.run();
         } finally {
-            synchronized (this) {
+            lock.lock();
+try {
                 readingAhead = false;
-                notifyAll();
-            }
+                readAheadEnded.signalAll();
+            } finally {
+lock.unlock();
+}
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.spring;
 
+import java.util.concurrent.locks.ReentrantLock;
 import java.sql.Connection;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -10,21 +11,32 @@ import org.tarndb.jdbc.TarnDriver;
 
 /** The default database of an application context. It opens on first use and closes with the context. Thread-safe. */
 final class InMemoryDatabase implements AutoCloseable {
+    private final ReentrantLock lock = new ReentrantLock();
     private final String url = DataSources.IN_MEMORY_PREFIX + UUID.randomUUID() + ";keep_open=false";
 
     /** Keeps the database open while the pool has no connections. */
     private @Nullable Connection connection;
 
     /** Opens the database if necessary and returns its URL. */
-    synchronized String open() {
+    String open() {
+lock.lock();
+try {
         if (connection == null) {
             connection = DataSourceUtils.getConnection(new SimpleDriverDataSource(new TarnDriver(), url));
         }
         return url;
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     @Override
-    public synchronized void close() {
+    public void close() {
+lock.lock();
+try {
         JdbcUtils.closeConnection(connection);
-    }
+    } finally {
+lock.unlock();
+}
+}
 }

@@ -18,10 +18,13 @@ public final class IndexTerms {
 
     /** Returns the columns and indexed expressions of a table. */
     public static TableTerms of(TableDef table, Catalog catalog) {
-        return CACHE.get(table, unused -> {
+        TableTerms terms = CACHE.getIfPresent(table);
+if (terms == null) {
             ExpressionBinder binder = new ExpressionBinder(
                     BindContext.of(catalog, SearchPath.DEFAULT), RowScope.of(table, null), "index expressions");
-            return TableTerms.of(table, sql -> binder.bind(new SqlParser().parseExpression(sql)));
-        });
+            terms = TableTerms.of(table, sql -> binder.bind(new SqlParser().parseExpression(sql)));
+CACHE.put(table, terms);
+}
+return terms;
     }
 }

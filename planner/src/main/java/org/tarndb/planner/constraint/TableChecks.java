@@ -1,7 +1,6 @@
 package org.tarndb.planner.constraint;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.SqlParser;
@@ -57,12 +56,17 @@ public final class TableChecks {
 
     /** A cache of compiled constraints. An entry lives as long as its table definition. Thread-safe. */
     public static final class Cache {
-        private final LoadingCache<TableDef, TableChecks> compiled =
-                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build(TableChecks::new);
+        private final com.github.benmanes.caffeine.cache.Cache<TableDef, TableChecks> compiled =
+                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
         /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table, EvaluationContext context) {
-            return compiled.get(table).of(table, context);
+            TableChecks checks = compiled.getIfPresent(table);
+if (checks == null) {
+checks = new TableChecks(table);
+compiled.put(table, checks);
+}
+return checks.of(table, context);
         }
     }
 }

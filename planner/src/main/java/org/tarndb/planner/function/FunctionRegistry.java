@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import java.util.concurrent.atomic.AtomicReference;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,7 +217,7 @@ public final class FunctionRegistry {
         private final FunctionLibrary library;
 
         @GuardedBy("this")
-        private @Nullable Map<String, List<FunctionDefinition>> byName;
+        private final AtomicReference<@Nullable Map<String, List<FunctionDefinition>>> byName = new AtomicReference<>();
 
         Index(FunctionLibrary library) {
             this.library = library;
@@ -226,12 +227,11 @@ public final class FunctionRegistry {
             return byName().getOrDefault(name, List.of());
         }
 
-        synchronized Map<String, List<FunctionDefinition>> byName() {
-            if (byName == null) {
-                byName = load();
-            }
-            return byName;
-        }
+        /** Loads without a lock, because an application's library may wait. The first result wins. */
+Map<String, List<FunctionDefinition>> byName() {
+if (byName.get() == null) { byName.compareAndSet(null, load()); }
+return Objects.requireNonNull(byName.get());
+}
 
         private Map<String, List<FunctionDefinition>> load() {
             Map<String, List<FunctionDefinition>> loaded = new HashMap<>();

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import java.util.List;
 import java.util.Objects;
@@ -80,14 +81,28 @@ final class DefaultPortal implements Portal {
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation);
+            Result result = execute();
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
         }
     }
 
-    /** Completes the portal with a command tag, without executing its statement. */
+    private Result execute() {
+DefaultPreparedSql prepared = statement.prepared();
+// Lazy side effects need a transaction that lasts until the last row is fetched.
+if (prepared == null || !(prepared.planned().plan() instanceof EagerQueryPlan) || lifetime != Lifetime.UNTIL_TRANSACTION_END || prepared.session().transaction().commitsEachStatement()) {
+return statement.execute(parameters, cancellation);
+}
+prepared.session().setFetchesOnDemand(true);
+try {
+return statement.execute(parameters, cancellation);
+} finally {
+prepared.session().setFetchesOnDemand(false);
+}
+}
+
+/** Completes the portal with a command tag, without executing its statement. */
     void skip(String tag) {
         started = true;
         command = tag;

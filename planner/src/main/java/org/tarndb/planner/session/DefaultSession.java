@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -102,7 +103,9 @@ public final class DefaultSession implements Session {
     private boolean readOnlyConnection;
 
     private @Nullable StatementContext running;
-    private boolean closed;
+    /** Whether a cursor is opening a query, whose side effects then occur only for the rows that are fetched. */
+private boolean fetchesOnDemand;
+private boolean closed;
     private volatile boolean clusterConsole;
 
     DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
@@ -329,7 +332,7 @@ public final class DefaultSession implements Session {
         Result result = null;
         try {
             running = context;
-            result = prepared.planned().plan() instanceof ExportPlan plan ? export(prepared, plan, context) : run(prepared, context);
+            result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
             running = null;
             if (transaction.commitsEachStatement()) {
@@ -373,17 +376,15 @@ public final class DefaultSession implements Session {
                 : engine.database().stores().pin();
     }
 
-    /** Passes the rows of COPY TO to their destination. If that fails, the changes of the source are undone. */
-private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
-long[] count = new long[1];
-Runnable copy = () -> {
-try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
-count[0] = plan.export(rows, context);
-}
-};
-if (plan.source() instanceof QueryPlan) { copy.run(); } else { new CommandSession(this, prepared.parsed(), context).atomically(copy); }
-return Result.ofCount(count[0]);
-}
+    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
+    private static Result export(Result result, StatementPlan plan, StatementContext context) {
+        if (!(plan instanceof ExportPlan export)) {
+            return result;
+        }
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(export.export(rows, context));
+        }
+    }
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().executable();
@@ -417,7 +418,7 @@ return Result.ofCount(count[0]);
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(plan.open(view, context));
+        return Result.ofRows(plan instanceof EagerQueryPlan eager && fetchesOnDemand ? eager.openLazily(view, context) : plan.open(view, context));
     }
 
     /**
@@ -581,7 +582,9 @@ return locked;
         copyOutput = output;
     }
 
-    void setBinaryCopy(@Nullable BinaryCopyStream stream) {
+    void setFetchesOnDemand(boolean onDemand) { fetchesOnDemand = onDemand; }
+
+void setBinaryCopy(@Nullable BinaryCopyStream stream) {
         binaryCopy = stream;
     }
 

@@ -96,7 +96,8 @@ public final class InformationSchema {
 
     /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
     public PgObjects describe(Catalog catalog) {
-        return descriptions.get(catalog, unused -> {
+        PgObjects objects = descriptions.getIfPresent(catalog);
+if (objects == null) {
             Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
@@ -104,8 +105,10 @@ public final class InformationSchema {
                             view.columns().stream()
                                     .map(column -> new ColumnDef(column.name(), column.type(), true, null))
                                     .toList()));
-            return new PgObjects(catalog, views);
-        });
+            objects = new PgObjects(catalog, views);
+descriptions.put(catalog, objects);
+}
+return objects;
     }
 
     /** Registers a view. The {@code rows} function appends the view's rows to a list. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.security;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -297,12 +299,59 @@ class PrivilegeRulesTest {
         assertNotNull(failure("DELETE FROM t").detail());
     }
 
-    @Test
-    void lockErrorsHideOtherTransactions() {
+    @ParameterizedTest
+@CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            CREATE INDEX ON h ((100 / n)) | UPDATE h SET n = 0 | 22012
+            CREATE INDEX ON h (n) WHERE 100 / n > 0 | UPDATE h SET n = 0 | 22012
+            CREATE INDEX ON h ((CASE n WHEN 0 THEN k::int END)) | UPDATE h SET n = 0 | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | UPDATE h SET n = 0 | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | DELETE FROM p | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | UPDATE p SET id = id - 1 | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | EXPLAIN ANALYZE UPDATE h SET n = 0 | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | DO $$ BEGIN UPDATE h SET n = 0; END $$ | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | PREPARE u AS UPDATE h SET n = 0; EXECUTE u | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | WITH u AS (UPDATE h SET n = 0) SELECT 1 | 22P02
+            CREATE INDEX ON h ((1 / n)) | MERGE INTO h USING p ON true WHEN MATCHED THEN UPDATE SET n = 0 | 22012
+            ALTER TABLE h ADD g int GENERATED ALWAYS AS (CASE n WHEN 0 THEN k::int END) STORED | UPDATE h SET n = 0 | 22P02
+            ALTER TABLE h ADD CHECK (n > 0 AND k > '') | UPDATE h SET n = 0 | 23514
+            ALTER TABLE h ALTER k SET DEFAULT 'hidden2'; CREATE INDEX ON h ((1 / n)) | INSERT INTO h (n) VALUES (0) | 22012
+            CREATE UNIQUE INDEX ON h (n) | INSERT INTO h VALUES ('a', 1) | 23505
+            SELECT 1 | UPDATE h SET n = 7 | 23503
+            SELECT 1 | UPDATE h SET n = k::int | 42501
+            SELECT 1 | UPDATE h SET n = 1 RETURNING old.k | 42501
+            SELECT 1 | UPDATE h SET n = 1 RETURNING new | 42501
+            SELECT 1 | DELETE FROM h RETURNING h | 42501
+            SELECT 1 | DELETE FROM h WHERE h::text::int = 1 | 42501
+            SELECT 1 | UPDATE h SET n = (SELECT k::int) | 42501
+            BEGIN; DELETE FROM h | SET lock_timeout = 1; DELETE FROM h | 55P03
+            """)
+void errorsDiscloseNoRows(String setup, String sql, String state) {
+run(admin, """
+                CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1);
+                CREATE TABLE h (k text PRIMARY KEY,
+                    n int DEFAULT 0 REFERENCES p ON UPDATE CASCADE ON DELETE SET DEFAULT);
+                INSERT INTO h VALUES ('hidden', 1);
+                GRANT ALL ON p TO eve; GRANT INSERT, UPDATE, DELETE ON h TO eve""");
+run(admin, setup);
+TarnException error = failure(sql);
+assertEquals(state, error.code().sqlState(), error::getMessage);
+for (Throwable part = error; part != null; part = part.getCause()) {
+assertFalse(part.toString().contains("hidden"), part.toString());
+}
+}
+
+@Test
+void readerSeesValuesInErrors() {
+run(admin, "ALTER TABLE t ADD CHECK (id > 0 OR secret::int > 0); GRANT SELECT, UPDATE ON t TO eve");
+assertTrue(failure("UPDATE t SET id = 0").primaryMessage().contains("\"x\""));
+}
+
+@Test void lockErrorsHideOtherTransactions() {
         run(admin, "GRANT ALL ON t TO eve");
         run(admin, "BEGIN; UPDATE t SET secret = 'y'");
         TarnException error = failure("SELECT * FROM t FOR UPDATE NOWAIT");
         assertEquals(ErrorCode.LOCK_NOT_AVAILABLE, error.code());
+assertEquals("could not obtain lock", error.primaryMessage());
         assertNull(error.detail());
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.indexbuild;
 
+import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,6 +42,7 @@ public final class IndexBuilds implements AutoCloseable {
     /** The number of finished builds kept for monitoring. */
     private static final int HISTORY_SIZE = 100;
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final CommitPipeline pipeline;
     private final LockTable locks;
     private final Env env;
@@ -50,17 +52,17 @@ public final class IndexBuilds implements AutoCloseable {
     private final Cancellation shutdown = new Cancellation();
 
     /** Running and recently finished builds by index ID, in start order. */
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final Map<Long, IndexBuild> builds = new LinkedHashMap<>();
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final List<Threads.Handle> threads = new ArrayList<>();
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private boolean closed;
 
     /** The number of registrations in progress, which launch their own builds. */
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private int registrations;
 
     /**
@@ -79,14 +81,19 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
-    public synchronized void resumeAll() {
+    public void resumeAll() {
+lock.lock();
+try {
         resumeUnfinished();
         if (pipeline.isReplicated()) {
             context.peers().share(() -> NodeProgress.encode(localProgress()));
             pipeline.addRoleListener(running::signalChange);
             threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
         }
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     private void followLog() {
         for (Signal changed = running.nextChange(); reconcile(); changed = running.nextChange()) {
@@ -95,15 +102,20 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
-    private synchronized boolean reconcile() {
+    private boolean reconcile() {
+lock.lock();
+try {
         if (!closed && registrations == 0) {
             resumeUnfinished();
         }
         builds.values().stream().filter(build -> !build.isEnded()).forEach(build -> build.follow(pipeline.confirmed()));
         return !closed;
-    }
+    } finally {
+lock.unlock();
+}
+}
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private void resumeUnfinished() {
         // Read before the catalog, so that a build that is just ending is not started again.
         Set<Long> started = builds.values().stream()
@@ -216,10 +228,15 @@ public final class IndexBuilds implements AutoCloseable {
         }
     }
 
-    private synchronized void addRegistrations(int count) {
+    private void addRegistrations(int count) {
+lock.lock();
+try {
         registrations += count;
         running.signalChange();
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
     private void lockType(LockOwner owner, TypeDef type) {
@@ -326,13 +343,19 @@ public final class IndexBuilds implements AutoCloseable {
         }
     }
 
-    private synchronized void track(IndexBuild build) {
+    private void track(IndexBuild build) {
+lock.lock();
+try {
         builds.put(build.index().id(), build);
         trimHistory();
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     private void launch(IndexBuild build) {
-        synchronized (this) {
+        lock.lock();
+try {
             if (closed) { // Unless it was canceled, the build resumes at the next open.
                 worker(build).end(databaseClosed());
                 return;
@@ -351,14 +374,16 @@ public final class IndexBuilds implements AutoCloseable {
                         "could not start thread for build of " + build.describe() + ": " + e,
                         e));
             }
-        }
+        } finally {
+lock.unlock();
+}
     }
 
     private BuildWorker worker(IndexBuild build) {
         return new BuildWorker(context, build, shutdown);
     }
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private void trimHistory() {
         List<Long> ended = builds.values().stream()
                 .filter(IndexBuild::isEnded)
@@ -373,7 +398,9 @@ public final class IndexBuilds implements AutoCloseable {
      * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
      * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
-    public synchronized @Nullable IndexBuild find(TableName name) {
+    public @Nullable IndexBuild find(TableName name) {
+lock.lock();
+try {
         IndexBuild foreignKeyBuild = null;
         for (IndexBuild build : builds.values()) {
             if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
@@ -384,12 +411,20 @@ public final class IndexBuilds implements AutoCloseable {
             }
         }
         return foreignKeyBuild;
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     /** Returns the status of running and recently finished builds, in start order. */
-    public synchronized List<BuildStatus> statuses() {
+    public List<BuildStatus> statuses() {
+lock.lock();
+try {
         return builds.values().stream().map(IndexBuild::status).toList();
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
     public List<NodeProgress> nodeProgress() {
@@ -397,11 +432,16 @@ public final class IndexBuilds implements AutoCloseable {
                 .toList();
     }
 
-    private synchronized List<NodeProgress> localProgress() {
+    private List<NodeProgress> localProgress() {
+lock.lock();
+try {
         return builds.values().stream()
                 .map(build -> build.nodeProgress(context.peers().localNode()))
                 .toList();
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     /**
      * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
@@ -410,12 +450,15 @@ public final class IndexBuilds implements AutoCloseable {
     @Override
     public void close() {
         List<Threads.Handle> unfinished;
-        synchronized (this) {
+        lock.lock();
+try {
             closed = true;
             shutdown.cancel(databaseClosed());
             running.signalChange();
             unfinished = List.copyOf(threads);
-        }
+        } finally {
+lock.unlock();
+}
         unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.txn.replica;
 
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +34,7 @@ public final class Replica {
     /** The epochs skipped after losing a majority, which may have used terms that this node never saw. */
     private static final long LOST_EPOCHS = 1000;
 
+    private final ReentrantLock promotionLock = new ReentrantLock();
     private final TransactionContext context;
     private final CommitPipeline pipeline;
     private final ReplicatedJournal journal;
@@ -218,7 +220,9 @@ public final class Replica {
     }
 
     /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
-    public synchronized void promote(long term) {
+    public void promote(long term) {
+promotionLock.lock();
+try {
         if (pipeline.isLeader()) {
             return;
         }
@@ -234,7 +238,10 @@ public final class Replica {
                 TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
             }
         });
-    }
+    } finally {
+promotionLock.unlock();
+}
+}
 
     /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */
     public void stepDown(long term) {

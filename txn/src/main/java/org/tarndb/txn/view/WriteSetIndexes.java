@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,9 +28,10 @@ public final class WriteSetIndexes {
      */
     private record Cached(RowLayout layout, SortedStore changes, SortedStore entries, SortedStore uncomputable) {}
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final Map<Long, Cached> cache = new HashMap<>();
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final SortSpace sorts;
     private final Runnable cancellationCheck;
 
@@ -64,7 +66,9 @@ public final class WriteSetIndexes {
         return cached(index, changes).entries;
     }
 
-    private synchronized Cached cached(IndexEntries index, SortedStore changes) {
+    private Cached cached(IndexEntries index, SortedStore changes) {
+lock.lock();
+try {
         Cached cached = cache.get(index.index().id());
         if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
             cached = new Cached(index.layout(), SortedStore.empty(), SortedStore.empty(), SortedStore.empty());
@@ -93,7 +97,10 @@ public final class WriteSetIndexes {
         Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable.build());
         cache.put(index.index().id(), current);
         return current;
-    }
+    } finally {
+lock.unlock();
+}
+}
 
     private static void remove(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         byte[] key = index.keyIfComputable(row);

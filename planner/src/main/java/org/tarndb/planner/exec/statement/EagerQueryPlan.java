@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import org.tarndb.planner.exec.PlanRows;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -14,8 +15,12 @@ public record EagerQueryPlan(Plan operators, List<ResultColumn> columns, List<Sq
         implements QueryPlan {
     @Override
     public Rows open(ReadView view, StatementContext context) {
-        return ResultBuffer.of(operators, columns, context.execution(view));
-    }
+        return ResultBuffer.of(operators, columns, context.execution(view)); }
+
+/** Starts the query for a cursor, which evaluates only the rows that are fetched. */
+public Rows openLazily(ReadView view, StatementContext context) {
+return new PlanRows(operators, columns, context.execution(view));
+}
 
     @Override
     public List<String> explain(Explainer explainer) {

@@ -1,0 +1,13 @@
+package org.tarndb.server;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.testkit.PinnedWaits;
+
+/** Enforces the rule about monitors in CONTRIBUTING.md. */
+class ArchitectureTest {
+    @Test
+    void virtualThreadsDoNotWaitWhilePinned() throws IOException {
+        PinnedWaits.assertNone("org.tarndb.server");
+    }
+}

@@ -1,0 +1,262 @@
+package org.tarndb.storage.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.stream.Stream;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.nio.file.FileSystems;
+import java.nio.file.FileSystem;
+import java.util.Collections;
+import java.net.URI;
+import java.net.URL;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.core.importer.Locations;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassReader;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassVisitor;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.Handle;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.Label;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.MethodVisitor;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.Opcodes;
+import com.tngtech.archunit.thirdparty.org.objectweb.asm.Type;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * A bytecode analysis that finds waits during which a virtual thread keeps its carrier thread on JDK 21: those inside a
+ * monitor, a class initializer, or a callback of a concurrent map or cache. If all carriers are held in this way, the
+ * thread that would end the wait never runs.
+ *
+ * <p>The call graph includes all overriding methods. A lambda counts as called by the method that creates it, unless the
+ * method that receives it only stores it. Stored lambdas and the code of libraries are not followed. Reading and writing files is not a wait, because it needs no other thread.
+ */
+public final class PinnedWaits {
+    private static final Pattern WAIT = Pattern.compile(String.join( "|", 
+            "java/util/concurrent/locks/.*\\.(lock|lockInterruptibly|park|await).*",
+            "java/util/concurrent/\\w*(Future|Latch|Semaphore|Barrier|BlockingQueue|Service)"
+                    + "\\.(get\\(|join|await|acquire|take|put|invokeAll).*",
+            "java/lang/(Thread\\.(sleep|join)|Object\\.wait|Process\\.waitFor|System\\$Logger\\.log).*",
+            "java/io/Print(Stream|Writer)\\.(print|flush).*",
+            "java/sql/(DriverManager\\.getConnection|Driver\\.connect|Connection\\.|\\w*Statement\\.execute).*",
+            "java/net/(Server)?Socket\\.(accept|connect).*",
+            "com/github/benmanes/caffeine/cache/\\w*Cache\\.(get|put|invalidate|cleanUp).*"));
+    private static final Pattern MAP_CALLBACK = Pattern.compile("java/util/.*Map\\.(compute|merge).*");
+private static final Pattern CACHE_CALLBACK = Pattern.compile("com/github/benmanes/caffeine/.*\\.(get|build)\\(.*");
+private static final Pattern STORES_LAMBDA = Pattern.compile(".*\\.(<init>|execute|submit|add|put|set|of)\\(.*");
+
+/** A lambda's body, the interface method that it implements, and the method that it is passed to. */
+private record Lambda(String body, String implemented, String creator, String receiver, boolean pinned) {}
+
+private final List<Lambda> lambdas = new ArrayList<>();
+private final Set<String> concurrentMapUsers = new HashSet<>();
+
+    /** The methods that each method may call. Methods are named {@code owner.name(descriptor)}. */
+    private final Map<String, Set<String>> calls = new HashMap<>();
+    /** The calls during which each method is pinned. */
+    private final Map<String, Set<String>> pinnedCalls = new HashMap<>();
+
+    private final Map<String, List<String>> supertypes = new HashMap<>();
+    private final Map<String, List<String>> subtypes = new HashMap<>();
+
+    private PinnedWaits() {}
+
+    /** Asserts that no method in a package can wait while it is pinned, except for the {@code Class.method} names given. */
+public static void assertNone(String root, String... exempt) throws IOException {
+PinnedWaits analysis = new PinnedWaits();
+for (URL url : Collections.list(PinnedWaits.class.getClassLoader().getResources("org/tarndb"))) {
+if (!url.toString().matches(".*(/test-classes/|-tests\\.jar!).*")) {
+URI uri = URI.create(url.toString());
+try (FileSystem jar = url.getProtocol().equals("jar") ? FileSystems.newFileSystem(uri, Map.of()) : null) {
+analysis.scan(Path.of(uri));
+}
+}
+}
+assertTrue(analysis.calls.keySet().stream().anyMatch(method -> method.startsWith(root.replace('.', '/'))));
+analysis.lambdas.forEach(analysis::link);
+Set<String> chains = new TreeSet<>();
+        analysis.pinnedCalls.forEach((method, targets) -> {
+            if (method.startsWith(root.replace('.', '/')) && !List.of(exempt).contains(simpleName(method))) {
+                analysis.search(method, targets, chains);
+            }
+        });
+        assertEquals("", String.join("\n", chains), "Move the wait, or replace the monitor with a ReentrantLock");
+}
+
+private void scan(Path directory) throws IOException {
+try (Stream<Path> files = Files.walk(directory)) {
+for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
+new ClassReader(Files.readAllBytes(file)).accept(new TypeScanner(), ClassReader.SKIP_FRAMES);
+}
+}
+}
+
+    private void link(Lambda lambda) {
+String receiver = lambda.receiver;
+boolean called = receiver.startsWith("org/tarndb/") ? mayCall(receiver, lambda.implemented, 3) : !STORES_LAMBDA.matcher(receiver).matches();
+if (!called) { return; }
+calls.computeIfAbsent(lambda.creator, unused -> new HashSet<>()).add(lambda.body);
+if (lambda.pinned || CACHE_CALLBACK.matcher(receiver).matches()
+ || (MAP_CALLBACK.matcher(receiver).matches() && concurrentMapUsers.contains(owner(lambda.creator)))
+ || pinnedCalls.getOrDefault(receiver, Set.of()).contains(lambda.implemented)) {
+pinnedCalls.computeIfAbsent(lambda.creator, unused -> new TreeSet<>()).add(lambda.body);
+}
+}
+
+private boolean mayCall(String method, String target, int depth) {
+return method.equals(target) || (depth > 0 && callees(method).stream().anyMatch(next -> mayCall(next, target, depth - 1)));
+}
+
+private static String owner(String method) { return method.substring(0, method.indexOf('.')); }
+
+private void search(String method, Set<String> targets, Set<String> chains) {
+        Map<String, String> callers = new HashMap<>();
+        Deque<String> queue = new ArrayDeque<>(targets);
+        targets.forEach(target -> callers.put(target, ""));
+        while (!queue.isEmpty()) {
+            String called = queue.remove();
+            if (WAIT.matcher(called).matches()) {
+                String chain = "";
+                for (String link = called; !link.isEmpty(); link = callers.getOrDefault(link, "")) {
+                    chain = " > " + simpleName(link) + chain;
+                }
+                chains.add(simpleName(method) + chain);
+                return;
+            }
+            for (String next : callees(called)) {
+                if (callers.putIfAbsent(next, called) == null) {
+                    queue.add(next);
+                }
+            }
+        }
+    }
+
+    private static String simpleName(String method) {
+        return method.replaceAll("\\(.*", "").replaceAll(".*/", "");
+    }
+
+    /** Returns the calls of every body that a call may reach: the declared or inherited one, and those that override it. */
+    private Set<String> callees(String method) {
+        String owner = owner(method);
+        String signature = method.substring(owner.length());
+        Set<String> found = new TreeSet<>(calls.getOrDefault(method, Set.of()));
+        if (!calls.containsKey(method)) {
+            related(owner, supertypes).forEach(type -> found.addAll(calls.getOrDefault(type + signature, Set.of())));
+        }
+        if (supertypes.containsKey(owner) && !signature.startsWith(".<")) {
+            related(owner, subtypes).stream().map(type -> type + signature).filter(calls::containsKey).forEach(found::add);
+        }
+        return found;
+    }
+
+    private static List<String> related(String type, Map<String, List<String>> edges) {
+        List<String> types = new ArrayList<>(edges.getOrDefault(type, List.of()));
+        for (int i = 0; i < types.size(); i++) {
+            types.addAll(edges.getOrDefault(types.get(i), List.of()));
+        }
+        return types;
+    }
+
+    private final class TypeScanner extends ClassVisitor {
+        private String type = "";
+
+        TypeScanner() {
+            super(Opcodes.ASM9);
+        }
+
+        @Override
+        public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
+            type = name;
+            List<String> parents = new ArrayList<>(List.of(interfaces));
+            parents.add(parent);
+            supertypes.put(name, parents);
+            parents.forEach(other -> subtypes.computeIfAbsent(other, unused -> new ArrayList<>()).add(name));
+        }
+
+        @Override
+        public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
+            return new MethodScanner(type + "." + name + descriptor, (access & Opcodes.ACC_SYNCHRONIZED) != 0 || name.equals("<clinit>"));
+        }
+    }
+
+    private final class MethodScanner extends MethodVisitor {
+        private final Set<String> all = new HashSet<>();
+        private final Set<String> pinned = new TreeSet<>();
+        private final String method;
+private final boolean alwaysPinned;
+/** The interface methods of the lambdas created since the last call, which is taken to receive them, by body. */
+private final Map<String, String> created = new HashMap<>();
+        /** The handlers of {@code finally} and {@code synchronized} blocks, by the start of the code that they cover. */
+        private final Map<Label, Label> handlers = new HashMap<>();
+        /** The handlers that release the monitors that are held. The compiler places each at the end of its block. */
+        private final Set<Label> monitors = new HashSet<>();
+
+        private boolean entering;
+
+        MethodScanner(String method, boolean alwaysPinned) {
+            super(Opcodes.ASM9);
+            this.method = method; this.alwaysPinned = alwaysPinned;
+            calls.put(method, all);
+            pinnedCalls.put(method, pinned);
+        }
+
+        @Override
+        public void visitTryCatchBlock(Label start, Label end, Label handler, String exception) {
+            if (exception == null) {
+                handlers.put(start, handler); // Outer blocks are listed last.
+            }
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            entering = opcode == Opcodes.MONITORENTER;
+        }
+
+        @Override
+        public void visitLabel(Label label) {
+            monitors.remove(label);
+            if (entering) {
+                monitors.add(handlers.get(label));
+                entering = false;
+            }
+        }
+
+        @Override
+        public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+            if (bootstrap.getOwner().endsWith("LambdaMetafactory") && arguments[1] instanceof Handle body) {
+                created.put(body.getOwner() + "." + body.getName() + body.getDesc(), Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
+            }
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) { created.clear();
+            }
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            String target = owner + "." + name + descriptor;
+            boolean isPinned = alwaysPinned || !monitors.isEmpty();
+created.forEach((body, implemented) -> lambdas.add(new Lambda(body, implemented, method, target, isPinned)));
+created.clear();
+all.add(target);
+if (isPinned) { pinned.add(target); }
+if (owner.startsWith("java/util/concurrent/Concurrent") || name.equals("asMap")) { concurrentMapUsers.add(owner(method)); }
+        }
+    }
+}
