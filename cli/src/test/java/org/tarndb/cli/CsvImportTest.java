@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Arrays;
-import java.util.List;
-import java.util.zip.GZIPOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,77 +28,117 @@ class CsvImportTest {
 
     private String importOf(String content) throws IOException {
         return importOf(content.getBytes(UTF_8), "");
-}
+    }
 
-private String importOf(byte[] content, String options) throws IOException {
-return "\\import '" + Files.write(directory.resolve("in.csv"), content) + "' t " + options + "\n";
-}
+    private String importOf(byte[] content, String options) throws IOException {
+        return "\\import '" + Files.write(directory.resolve("in.csv"), content) + "' t " + options + "\n";
+    }
 
-private static void assertFails(String script, String problem, int line) {
-ShellRun run = ShellRun.of(script);
-assertEquals(1, run.exitCode());
-assertTrue(run.err().contains(problem) && run.err().contains("line " + line) && run.err().contains("Hint: "), run.err());
-}
+    private static void assertFails(String script, String problem, int line) {
+        ShellRun run = ShellRun.of(script);
+        assertEquals(1, run.exitCode());
+        assertTrue(
+                run.err().contains(problem)
+                        && run.err().contains("line " + line)
+                        && run.err().contains("Hint: "),
+                run.err());
+    }
 
-private static byte[] gzip(byte[] content) throws IOException {
-ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-try (GZIPOutputStream out = new GZIPOutputStream(bytes)) { out.write(content); }
-return bytes.toByteArray();
-}
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+            out.write(content);
+        }
+        return bytes.toByteArray();
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"12E3", "7e10", "007", "+1", "-0.0", "1.10", "1.", " 1", "1 ", "NaN", "f", "12:30", "0x1F", "1_000", "123456789012345678901234567890", "01/02/2024", "\\.", "NULL", "\uD83D\uDFFF"})
-void keepsValue(String value) throws IOException {
-assertEquals("count\n1\n", csv(importOf("v\n" + value + "\n") + "SELECT count(*) FROM t WHERE v::text = '" + value + "'"));
-}
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "12E3",
+                "7e10",
+                "007",
+                "+1",
+                "-0.0",
+                "1.10",
+                "1.",
+                " 1",
+                "1 ",
+                "NaN",
+                "f",
+                "12:30",
+                "0x1F",
+                "1_000",
+                "123456789012345678901234567890",
+                "01/02/2024",
+                "\\.",
+                "NULL",
+                "\uD83D\uDFFF"
+            })
+    void keepsValue(String value) throws IOException {
+        assertEquals(
+                "count\n1\n",
+                csv(importOf("v\n" + value + "\n") + "SELECT count(*) FROM t WHERE v::text = '" + value + "'"));
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"delimiter=';'", "delimiter=;", "'delimiter=;' encoding=utf8"})
-void asksForAmbiguousDelimiter(String option) throws IOException {
-String content = "Name;Preis, netto\nTee;3,50\n";
-assertFails(importOf(content), "delimiter=',' or delimiter=';'", 1);
-assertFails(importOf(content + "Zimt;4,20;x\n"), "ambiguous", 1);
-assertEquals("name,preis_netto\nTee,\"3,50\"\n", csv(importOf(content.getBytes(UTF_8), option) + "TABLE t"));
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"delimiter=';'", "delimiter=;", "'delimiter=;' encoding=utf8"})
+    void asksForAmbiguousDelimiter(String option) throws IOException {
+        String content = "Name;Preis, netto\nTee;3,50\n";
+        assertFails(importOf(content), "delimiter=',' or delimiter=';'", 1);
+        assertFails(importOf(content + "Zimt;4,20;x\n"), "ambiguous", 1);
+        assertEquals("name,preis_netto\nTee,\"3,50\"\n", csv(importOf(content.getBytes(UTF_8), option) + "TABLE t"));
+    }
 
-@Test
-void rulesOutDelimiterThatFitsNoRow() throws IOException {
-assertEquals("name,a_b_c\nTee,3\n", csv(importOf("Name;a, b, c\r\nTee;3\r\n") + "TABLE t"));
-}
+    @Test
+    void rulesOutDelimiterThatFitsNoRow() throws IOException {
+        assertEquals("name,a_b_c\nTee,3\n", csv(importOf("Name;a, b, c\r\nTee;3\r\n") + "TABLE t"));
+    }
 
-@ParameterizedTest
-@CsvSource({"UTF-8,", "UTF-16LE,", "UTF-16BE,", "UTF-32LE,", "windows-1252,encoding=WIN1252", "UTF-16LE,encoding=UTF-16LE"})
-void loadsEncodingsAndGzip(String encoding, @Nullable String option) throws IOException {
-byte[] content = ((option == null ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n").getBytes(encoding);
-for (byte[] file : List.of(content, gzip(content))) {
-assertEquals("preis_netto,größe\n3 €,1\n", csv(importOf(file, option == null ? "" : option) + "TABLE t"));
-}
-}
+    @ParameterizedTest
+    @CsvSource({
+        "UTF-8,",
+        "UTF-16LE,",
+        "UTF-16BE,",
+        "UTF-32LE,",
+        "windows-1252,encoding=WIN1252",
+        "UTF-16LE,encoding=UTF-16LE"
+    })
+    void loadsEncodingsAndGzip(String encoding, @Nullable String option) throws IOException {
+        byte[] content =
+                ((option == null ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n").getBytes(encoding);
+        for (byte[] file : List.of(content, gzip(content))) {
+            assertEquals("preis_netto,größe\n3 €,1\n", csv(importOf(file, option == null ? "" : option) + "TABLE t"));
+        }
+    }
 
-@Test
-void errorsGiveLineAndHint() throws IOException {
-assertFails(importOf(("a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä").getBytes(ISO_8859_1), ""), "not valid UTF-8", 5002);
-assertFails(importOf("a,b\n1,2".getBytes(UTF_16LE), ""), "encoding=", 1);
-assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), ""), "gzip", 1);
-assertFails(importOf("\"a\nb\",c\n1,2\n1,2,3\n"), "extra data", 4);
-assertFails(importOf("a,b\n1,2\n\"3,4\n5,6\n"), "invalid CSV", 3);
-assertFails(importOf("a,b\n1,2\n\"3\"x,4\n"), "invalid CSV", 3);
-assertFails(importOf("\na,b\n"), "no header", 1);
-assertFails("CREATE TABLE t (a int);\n" + importOf("a\n1\nx\n"), "integer", 3);
-assertFails("CREATE TABLE t (a int);\n" + importOf("b\n1\n"), "\"b\"", 1);
-}
+    @Test
+    void errorsGiveLineAndHint() throws IOException {
+        assertFails(
+                importOf(("a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä").getBytes(ISO_8859_1), ""),
+                "not valid UTF-8",
+                5002);
+        assertFails(importOf("a,b\n1,2".getBytes(UTF_16LE), ""), "encoding=", 1);
+        assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), ""), "gzip", 1);
+        assertFails(importOf("\"a\nb\",c\n1,2\n1,2,3\n"), "extra data", 4);
+        assertFails(importOf("a,b\n1,2\n\"3,4\n5,6\n"), "invalid CSV", 3);
+        assertFails(importOf("a,b\n1,2\n\"3\"x,4\n"), "invalid CSV", 3);
+        assertFails(importOf("\na,b\n"), "no header", 1);
+        assertFails("CREATE TABLE t (a int);\n" + importOf("a\n1\nx\n"), "integer", 3);
+        assertFails("CREATE TABLE t (a int);\n" + importOf("b\n1\n"), "\"b\"", 1);
+    }
 
-@ParameterizedTest
-@CsvSource(delimiter = '|', textBlock = """
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             numeric(5,2)   | 1.500                    | 1.505
             numeric(5)     | 12.0                     | 12.5
             date           | 2024-01-01 00:00:00+01   | 2024-01-01 00:30
             timestamp      | 2024-01-01 10:00:00.5    | 2024-01-01 10:00+02
             timestamptz(0) | 2024-01-01 10:00:00.0+02 | 2024-01-01 10:00:00.5+02
             """)
-void rejectsValueThatColumnWouldChange(String type, String exact, String inexact) throws IOException {
-assertFails("CREATE TABLE t (a " + type + ");\n" + importOf("a\n" + exact + "\n" + inexact), "exactly", 3);
-}
+    void rejectsValueThatColumnWouldChange(String type, String exact, String inexact) throws IOException {
+        assertFails("CREATE TABLE t (a " + type + ");\n" + importOf("a\n" + exact + "\n" + inexact), "exactly", 3);
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -72,7 +72,11 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
     @Override
     protected Outcome run() throws SQLException {
         output = null;
-        Outcome outcome = super.run(); if (output != null) { output.next(); } return outcome;
+        Outcome outcome = super.run();
+        if (output != null) {
+            output.next();
+        }
+        return outcome;
     }
 
     @Override

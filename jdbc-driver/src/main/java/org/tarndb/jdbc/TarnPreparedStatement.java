@@ -119,7 +119,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     protected Outcome run() throws SQLException {
         requireOpen();
         requireAllSet();
-        startExecution(); return executePrepared(prepared, parameters);
+        startExecution();
+        return executePrepared(prepared, parameters);
     }
 
     @Override

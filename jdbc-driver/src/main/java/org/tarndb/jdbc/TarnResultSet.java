@@ -49,7 +49,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     private final @Nullable TarnStatement statement;
     private final long maxRows;
     private final Cancellation cancellation;
-private final boolean tookEffect;
+    private final boolean tookEffect;
 
     /** The 1-based number of the current row, or the row count once the cursor is past the end. */
     private long position;
@@ -61,8 +61,8 @@ private final boolean tookEffect;
 
     private int fetchSize;
     private volatile boolean closed;
-/** Whether the application has closed the result set itself, rather than its statement or connection. */
-private volatile boolean dismissed;
+    /** Whether the application has closed the result set itself, rather than its statement or connection. */
+    private volatile boolean dismissed;
 
     /** The same object as {@link #rows} if the result set is scrollable, or else null. */
     private final @Nullable ScrollableRows buffer;
@@ -80,15 +80,17 @@ private volatile boolean dismissed;
      * @param statement the owning statement, or null if there is none
      * @param maxRows the row limit, or 0 for none
      * @param cancellation the token of the execution that produced the rows
- * @param tookEffect whether that execution may have changed something
- */
+     * @param tookEffect whether that execution may have changed something
+     */
     TarnResultSet(
             TarnConnection connection,
             @Nullable TarnStatement statement,
             Rows rows,
             ResultLayout layout,
             long maxRows,
-            boolean scrollable, Cancellation cancellation, boolean tookEffect) {
+            boolean scrollable,
+            Cancellation cancellation,
+            boolean tookEffect) {
         this.buffer = scrollable ? connection.session().materialize(rows, maxRows) : null;
         this.rows = buffer == null ? rows : buffer;
         this.layout = layout;
@@ -97,18 +99,28 @@ private volatile boolean dismissed;
         this.statement = statement;
         this.maxRows = maxRows;
         // Complete rows cannot be canceled, because their statement may have committed.
-this.cancellation = rows.isStreaming() ? cancellation : Cancellation.never();
-this.tookEffect = tookEffect;
+        this.cancellation = rows.isStreaming() ? cancellation : Cancellation.never();
+        this.tookEffect = tookEffect;
     }
 
     /**
      * Creates a forward-only result set without an owning statement, for metadata, generated keys or array elements.
      */
-    TarnResultSet(TarnConnection connection, Rows rows) { this(connection, rows, false); }
+    TarnResultSet(TarnConnection connection, Rows rows) {
+        this(connection, rows, false);
+    }
 
-TarnResultSet(TarnConnection connection, Rows rows, boolean tookEffect) {
-this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 0, false, Cancellation.never(), tookEffect);
-}
+    TarnResultSet(TarnConnection connection, Rows rows, boolean tookEffect) {
+        this(
+                connection,
+                null,
+                rows,
+                ResultLayout.of(connection, rows.columns(), null),
+                0,
+                false,
+                Cancellation.never(),
+                tookEffect);
+    }
 
     @Override
     public boolean next() throws SQLException {
@@ -147,7 +159,7 @@ this(connection, null, rows, ResultLayout.of(connection, rows.columns(), null), 
 
     @Override
     public void close() throws SQLException {
-dismissed = true;
+        dismissed = true;
         if (!closed) {
             release();
             if (statement != null) {
@@ -179,14 +191,16 @@ dismissed = true;
 
     private void requireOpen() throws SQLException {
         if (closed || connection.isClosed()) {
-SQLException error = closed ? SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "result set is closed") : SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
-throw !dismissed && (statement == null || statement.isClosed()) ? report(error) : error;
-}
-}
+            SQLException error = closed
+                    ? SqlErrors.of(ErrorCode.OBJECT_NOT_IN_STATE, "result set is closed")
+                    : SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
+            throw !dismissed && (statement == null || statement.isClosed()) ? report(error) : error;
+        }
+    }
 
-private SQLException report(SQLException error) {
-return tookEffect ? TarnStatement.lostResult(error) : error;
-}
+    private SQLException report(SQLException error) {
+        return tookEffect ? TarnStatement.lostResult(error) : error;
+    }
 
     private SQLException noCurrentRowError() {
         try {

@@ -46,8 +46,8 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
     private @Nullable TarnResultSet resultSet;
     private @Nullable ResultLayout layout;
     private long updateCount = NO_UPDATE_COUNT;
-/** Whether the current rows belong to an execution that may have changed something. */
-private boolean tookEffect;
+    /** Whether the current rows belong to an execution that may have changed something. */
+    private boolean tookEffect;
     /** The results that {@link #getMoreResults} has not reached yet. */
     private Iterator<Result> moreResults = Collections.emptyIterator();
     /** Null if the last execution requested no keys. */
@@ -118,16 +118,16 @@ private boolean tookEffect;
     }
 
     /** The first result of an execution. Unlike the statement's fields, it survives a close by another thread. */
-protected record Outcome(@Nullable TarnResultSet resultSet, long updateCount) {
-TarnResultSet requireResultSet() {
-return Objects.requireNonNull(resultSet, "query produced no result set");
-}
-}
+    protected record Outcome(@Nullable TarnResultSet resultSet, long updateCount) {
+        TarnResultSet requireResultSet() {
+            return Objects.requireNonNull(resultSet, "query produced no result set");
+        }
+    }
 
-/** Closes the previous result set, executes a statement and stores its result. */
-protected final Outcome executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
-connection.lockSession();
-tookEffect = false;
+    /** Closes the previous result set, executes a statement and stores its result. */
+    protected final Outcome executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
+        connection.lockSession();
+        tookEffect = false;
         try {
             requireOpen();
             closeResultSet();
@@ -141,21 +141,22 @@ tookEffect = false;
             reportedTenths = 0;
             connection.session().setBuildListener(this::onBuildProgress);
             connection.session().setWarningListener(this::addWarning);
-            PreparedSql statement = prepared instanceof KeyColumns.Returning returning ? returning.statement() : prepared;
-Result result = connection.session().execute(statement, parameters, timeoutNanos, current);
-tookEffect = result.rows() != null && statement.hasEffects();
-if (prepared instanceof KeyColumns.Returning) {
-storeKeys(result);
-} else {
-if (!result.following().isEmpty()) {
-tookEffect = true;
-moreResults = result.following().iterator();
-}
-storeResult(result, current);
-}
-return new Outcome(resultSet, updateCount);
-} catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
+            PreparedSql statement =
+                    prepared instanceof KeyColumns.Returning returning ? returning.statement() : prepared;
+            Result result = connection.session().execute(statement, parameters, timeoutNanos, current);
+            tookEffect = result.rows() != null && statement.hasEffects();
+            if (prepared instanceof KeyColumns.Returning) {
+                storeKeys(result);
+            } else {
+                if (!result.following().isEmpty()) {
+                    tookEffect = true;
+                    moreResults = result.following().iterator();
+                }
+                storeResult(result, current);
+            }
+            return new Outcome(resultSet, updateCount);
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setBuildListener(IGNORE_PROGRESS);
@@ -165,11 +166,13 @@ throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
     }
 
     /** Converts the error for a result whose statement has taken effect, so that the application does not just retry. */
-static SQLException lostResult(SQLException error) {
-return SqlErrors.of(SqlErrors.unwrap(error).orElseThrow().asUnknownOutcome("statement has completed, but its result is unavailable"));
-}
+    static SQLException lostResult(SQLException error) {
+        return SqlErrors.of(SqlErrors.unwrap(error)
+                .orElseThrow()
+                .asUnknownOutcome("statement has completed, but its result is unavailable"));
+    }
 
-/** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
+    /** Appends generated keys to those of the earlier entries of a batch. There is one row for each changed row. */
     private void storeKeys(Result result) {
         try (Rows rows = Objects.requireNonNull(result.rows())) {
             if (keys == null) {
@@ -250,7 +253,7 @@ return SqlErrors.of(SqlErrors.unwrap(error).orElseThrow().asUnknownOutcome("stat
         PreparedSql prepared = prepare(sql, requested);
         requireNoQuery(prepared);
         // The count is -1 if a script starts with a query.
-return Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
+        return Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
     }
 
     @Override
@@ -308,17 +311,18 @@ return Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
         requireOpen();
         connection.lockSession();
         try {
-            return new TarnResultSet(connection, keys == null ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS) : keys.open(), keys != null);
-} catch (TarnException e) {
-throw lostResult(SqlErrors.of(e));
+            return new TarnResultSet(
+                    connection,
+                    keys == null ? MetadataRows.empty(MetadataColumns.GENERATED_KEYS) : keys.open(),
+                    keys != null);
+        } catch (TarnException e) {
+            throw lostResult(SqlErrors.of(e));
         } finally {
             connection.unlockSession();
         }
     }
 
     // Results
-
-    
 
     /** Returns whether any result set of this statement is still open. */
     protected final boolean hasOpenRows() {
@@ -376,7 +380,12 @@ throw lostResult(SqlErrors.of(e));
                 closeRetainedResultSets();
             }
             if (moreResults.hasNext()) {
-                storeResult(moreResults.next(), cancellation); } return resultSet != null; } catch (RuntimeException | OutOfMemoryError e) { throw lostResult(SqlErrors.of(e)); } finally {
+                storeResult(moreResults.next(), cancellation);
+            }
+            return resultSet != null;
+        } catch (RuntimeException | OutOfMemoryError e) {
+            throw lostResult(SqlErrors.of(e));
+        } finally {
             connection.unlockSession();
         }
     }

@@ -1,15 +1,11 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -51,7 +47,15 @@ class LateErrorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {INSERT, INSERT_IN_WITH, INSERT + "; SELECT 1", "EXPLAIN ANALYZE " + INSERT, "EXECUTE p", "BACKUP TO '%s'"})
+    @ValueSource(
+            strings = {
+                INSERT,
+                INSERT_IN_WITH,
+                INSERT + "; SELECT 1",
+                "EXPLAIN ANALYZE " + INSERT,
+                "EXECUTE p",
+                "BACKUP TO '%s'"
+            })
     void lateCancelKeepsRows(String sql, @TempDir Path directory) throws SQLException {
         run(connection, "PREPARE p AS " + INSERT);
         statement.setQueryTimeout(60);
@@ -107,6 +111,4 @@ class LateErrorTest {
         });
         assertEquals(0, create.executeUpdate());
     }
-
-    
 }

@@ -120,7 +120,8 @@ final class CsvText extends Reader {
     }
 
     private IOException damaged(IOException cause) {
-        return new IOException(message("gzip data is damaged or incomplete", line, "Copy or compress the file again."), cause);
+        return new IOException(
+                message("gzip data is damaged or incomplete", line, "Copy or compress the file again."), cause);
     }
 
     @Override

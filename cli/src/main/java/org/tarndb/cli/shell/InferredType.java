@@ -23,11 +23,12 @@ enum InferredType {
     private static final String DATE_SYNTAX = "\\d{4}-(?:0[1-9]|1[0-2])-[0-3]\\d";
     private static final String TIME_SYNTAX = "(?:[01]\\d|2[0-3]):[0-5]\\d(?::[0-5]\\d(?:\\.\\d{1,6})?)?";
     /** Matches only what PostgreSQL prints. Leading zeros, plus signs and exponents may be part of codes. */
-private static final Pattern NUMBER_TEXT = Pattern.compile("(?!-[0.]+$)-?(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?");
+    private static final Pattern NUMBER_TEXT = Pattern.compile("(?!-[0.]+$)-?(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?");
 
     /** Requires seconds, because 12:30 may also be a duration or a score. */
-private static final Pattern TIME_TEXT = Pattern.compile("(?=.{8})" + TIME_SYNTAX);
-private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
+    private static final Pattern TIME_TEXT = Pattern.compile("(?=.{8})" + TIME_SYNTAX);
+
+    private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
     private static final Pattern TIMESTAMP_TEXT = Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX);
     private static final Pattern TIMESTAMPTZ_TEXT =
             Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX + "(?:Z|[+-](?:0\\d|1[0-5])(?::?[0-5]\\d)?)");
@@ -45,7 +46,7 @@ private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
                         .findFirst()
                         .orElseThrow();
             case BIGINT -> NUMERIC.widen(value);
-            
+
             default -> TEXT;
         };
     }
@@ -57,10 +58,7 @@ private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
     private boolean accepts(String value) {
         return switch (this) {
             case UNKNOWN -> false;
-            case BOOLEAN ->
-                value.equalsIgnoreCase("true")
-                        || value.equalsIgnoreCase("false")
-                        ;
+            case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
             case BIGINT -> isLong(value);
             case NUMERIC -> NUMBER_TEXT.matcher(value).matches();
             case DATE -> DATE_TEXT.matcher(value).matches() && dayExists(value);

@@ -195,7 +195,13 @@ final class Shell {
             case DI -> catalog.listIndexes(first);
             case BUILDS -> catalog.listBuilds();
             case CONNECTIONS -> catalog.listConnections();
-            case IMPORT -> timed(new CsvImport(client, output, Commands.expandHome(first), call.argument(1, ""), call.arguments().subList(2, call.arguments().size()))::run);
+            case IMPORT ->
+                timed(new CsvImport(
+                        client,
+                        output,
+                        Commands.expandHome(first),
+                        call.argument(1, ""),
+                        call.arguments().subList(2, call.arguments().size()))::run);
             case I -> include(first);
             case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
             case G -> runEntry(currentStatement(script), script, name);

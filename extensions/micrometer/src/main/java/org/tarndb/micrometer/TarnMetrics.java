@@ -1,6 +1,5 @@
 package org.tarndb.micrometer;
 
-import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -14,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import javax.sql.DataSource;
@@ -45,24 +45,24 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
      */
     @Override
     public void bindTo(MeterRegistry registry) {
-lock.lock();
-try {
-        try (Connection connection = dataSource.getConnection()) {
-            if (connection.isWrapperFor(MetricsProbe.class)) {
-                Supplier<Optional<Metrics>> source =
-                        connection.unwrap(MetricsProbe.class).metrics();
-                for (Metrics.Metric metric : source.get().map(Metrics::all).orElse(List.of())) {
-                    Meter meter = register(metric, source, registry);
-                    removals.add(() -> registry.remove(meter));
+        lock.lock();
+        try {
+            try (Connection connection = dataSource.getConnection()) {
+                if (connection.isWrapperFor(MetricsProbe.class)) {
+                    Supplier<Optional<Metrics>> source =
+                            connection.unwrap(MetricsProbe.class).metrics();
+                    for (Metrics.Metric metric : source.get().map(Metrics::all).orElse(List.of())) {
+                        Meter meter = register(metric, source, registry);
+                        removals.add(() -> registry.remove(meter));
+                    }
                 }
+            } catch (SQLException e) {
+                throw new IllegalStateException("could not read the database metrics", e);
             }
-        } catch (SQLException e) {
-            throw new IllegalStateException("could not read the database metrics", e);
+        } finally {
+            lock.unlock();
         }
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     private Meter register(Metrics.Metric metric, Supplier<Optional<Metrics>> source, MeterRegistry registry) {
         String name = metric.name();
@@ -93,12 +93,12 @@ lock.unlock();
     /** Removes the meters from all registries. */
     @Override
     public void close() {
-lock.lock();
-try {
-        removals.forEach(Runnable::run);
-        removals.clear();
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            removals.forEach(Runnable::run);
+            removals.clear();
+        } finally {
+            lock.unlock();
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.replication;
 
-import org.tarndb.storage.error.TarnException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -35,6 +34,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.replica.Proposal;
@@ -397,10 +397,10 @@ final class RaftNode implements AutoCloseable {
 
     private static void await(CompletableFuture<RaftClientReply> reply, Cancellation cancellation) throws IOException {
         try {
-Calls.requireSuccess(Calls.await(reply, Long.MAX_VALUE, cancellation));
-} catch (TarnException e) {
-throw e.asUnknownOutcome("change to the cluster may still take effect");
-}
+            Calls.requireSuccess(Calls.await(reply, Long.MAX_VALUE, cancellation));
+        } catch (TarnException e) {
+            throw e.asUnknownOutcome("change to the cluster may still take effect");
+        }
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.tarndb.server;
 
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,6 +11,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLSocket;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.server.protocol.MessageReader;
@@ -27,7 +27,7 @@ final class Transport implements AutoCloseable {
     private static final int READ_AHEAD_BYTES = 32 << 10;
 
     private final ReentrantLock lock = new ReentrantLock();
-private final Condition readAheadEnded = lock.newCondition();
+    private final Condition readAheadEnded = lock.newCondition();
     private final Socket socket;
     private final MessageReader in;
     private final MessageWriter out;
@@ -102,34 +102,36 @@ private final Condition readAheadEnded = lock.newCondition();
     }
 
     private int takeReadAhead(byte[] bytes, int offset, int length) throws IOException {
-lock.lock();
-try {
+        lock.lock();
         try {
-            while (readingAhead && !ahead.hasRemaining()) { readAheadEnded.await(); }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException();
+            try {
+                while (readingAhead && !ahead.hasRemaining()) {
+                    readAheadEnded.await();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            }
+            int count = Math.min(length, ahead.remaining());
+            ahead.get(bytes, offset, count);
+            return count;
+        } finally {
+            lock.unlock();
         }
-        int count = Math.min(length, ahead.remaining());
-        ahead.get(bytes, offset, count);
-        return count;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     /** Reads once on another thread while the connection's thread is busy, because only a read reveals a disconnect. */
     void readAhead(Executor executor, Runnable onDisconnect) {
-lock.lock();
-try {
-        if (!reading && !readingAhead && ahead.remaining() < READ_AHEAD_BYTES) {
-            executor.execute(() -> readAhead(onDisconnect));
-            readingAhead = true;
+        lock.lock();
+        try {
+            if (!reading && !readingAhead && ahead.remaining() < READ_AHEAD_BYTES) {
+                executor.execute(() -> readAhead(onDisconnect));
+                readingAhead = true;
+            }
+        } finally {
+            lock.unlock();
         }
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     private void readAhead(Runnable onDisconnect) {
         try {
@@ -139,24 +141,24 @@ lock.unlock();
                 throw new EOFException();
             }
             lock.lock();
-try {
+            try {
                 ahead = ByteBuffer.allocate(ahead.remaining() + count)
                         .put(ahead)
                         .put(bytes, 0, count)
                         .flip();
             } finally {
-lock.unlock();
-}
+                lock.unlock();
+            }
         } catch (IOException | OutOfMemoryError e) {
             onDisconnect.run();
         } finally {
             lock.lock();
-try {
+            try {
                 readingAhead = false;
                 readAheadEnded.signalAll();
             } finally {
-lock.unlock();
-}
+                lock.unlock();
+            }
         }
     }
 

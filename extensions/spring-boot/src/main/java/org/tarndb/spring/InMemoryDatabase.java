@@ -1,8 +1,8 @@
 package org.tarndb.spring;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.sql.Connection;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.SimpleDriverDataSource;
@@ -19,24 +19,24 @@ final class InMemoryDatabase implements AutoCloseable {
 
     /** Opens the database if necessary and returns its URL. */
     String open() {
-lock.lock();
-try {
-        if (connection == null) {
-            connection = DataSourceUtils.getConnection(new SimpleDriverDataSource(new TarnDriver(), url));
+        lock.lock();
+        try {
+            if (connection == null) {
+                connection = DataSourceUtils.getConnection(new SimpleDriverDataSource(new TarnDriver(), url));
+            }
+            return url;
+        } finally {
+            lock.unlock();
         }
-        return url;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     @Override
     public void close() {
-lock.lock();
-try {
-        JdbcUtils.closeConnection(connection);
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            JdbcUtils.closeConnection(connection);
+        } finally {
+            lock.unlock();
+        }
+    }
 }

@@ -35,7 +35,8 @@ public final class BindContext {
     public static final int MAX_COLUMNS = 10_000;
 
     /** The volatile functions that change nothing, apart from the random ones. */
-    private static final Set<String> OBSERVING_FUNCTIONS = Set.of("clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
+    private static final Set<String> OBSERVING_FUNCTIONS = Set.of(
+            "clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
 
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
     private static final Set<String> EXTENSION_FUNCTIONS =
@@ -186,9 +187,9 @@ public final class BindContext {
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
         if (call.function().volatility() == Volatility.VOLATILE) {
- sideEffects++;
- stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
- }
+            sideEffects++;
+            stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
+        }
         return call;
     }
 

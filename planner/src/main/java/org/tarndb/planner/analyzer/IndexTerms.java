@@ -19,12 +19,12 @@ public final class IndexTerms {
     /** Returns the columns and indexed expressions of a table. */
     public static TableTerms of(TableDef table, Catalog catalog) {
         TableTerms terms = CACHE.getIfPresent(table);
-if (terms == null) {
+        if (terms == null) {
             ExpressionBinder binder = new ExpressionBinder(
                     BindContext.of(catalog, SearchPath.DEFAULT), RowScope.of(table, null), "index expressions");
             terms = TableTerms.of(table, sql -> binder.bind(new SqlParser().parseExpression(sql)));
-CACHE.put(table, terms);
-}
-return terms;
+            CACHE.put(table, terms);
+        }
+        return terms;
     }
 }

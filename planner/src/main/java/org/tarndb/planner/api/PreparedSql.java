@@ -15,11 +15,11 @@ public interface PreparedSql {
     StatementKind kind();
 
     /** Returns whether a successful execution may have changed something, which an error in its rows does not undo. */
-default boolean hasEffects() {
-return true;
-}
+    default boolean hasEffects() {
+        return true;
+    }
 
-/** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
+    /** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
     List<ResultColumn> columns();
 
     /** Returns the parameter types, inferred from the expressions that use the parameters. */

@@ -1,10 +1,10 @@
 package org.tarndb.planner.calcite;
 
-import java.util.function.UnaryOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
@@ -38,7 +38,7 @@ record BoundCall(
         @Nullable Expr filter,
         @Nullable BoundWindow window,
         boolean ignoreNulls,
-int repetition) {
+        int repetition) {
     ResolvedCall overload() {
         return Objects.requireNonNull(function);
     }
@@ -66,39 +66,42 @@ int repetition) {
     }
 
     boolean isVolatile() {
-return inputs().stream().anyMatch(Exprs::isVolatile);
-}
+        return inputs().stream().anyMatch(Exprs::isVolatile);
+    }
 
-BoundCall repeat() {
-return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, repetition + 1);
-}
+    BoundCall repeat() {
+        return new BoundCall(kind, function, arguments, distinct, order, filter, window, ignoreNulls, repetition + 1);
+    }
 
-/**
- * Replaces the filter, the arguments and the sort keys, in the order of their evaluation.
- *
- * @param resolve translates an input to the current relation
- * @param evaluate returns the replacement for a translated input
- */
-BoundCall mapInputs(UnaryOperator<Expr> resolve, UnaryOperator<Expr> evaluate) {
-Expr condition = filter == null ? null : evaluate.apply(resolve.apply(filter));
-UnaryOperator<Expr> mapper = input -> evaluate.apply(guard(condition, resolve.apply(input)));
-List<Expr> values = arguments.stream().map(mapper).toList();
-List<OrderKey> keys = new ArrayList<>();
-for (OrderKey key : order) {
-int argument = arguments.indexOf(key.expr());
-keys.add(new OrderKey(argument < 0 ? mapper.apply(key.expr()) : values.get(argument), key.descending(), key.nullsFirst()));
-}
-return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, repetition);
-}
+    /**
+     * Replaces the filter, the arguments and the sort keys, in the order of their evaluation.
+     *
+     * @param resolve translates an input to the current relation
+     * @param evaluate returns the replacement for a translated input
+     */
+    BoundCall mapInputs(UnaryOperator<Expr> resolve, UnaryOperator<Expr> evaluate) {
+        Expr condition = filter == null ? null : evaluate.apply(resolve.apply(filter));
+        UnaryOperator<Expr> mapper = input -> evaluate.apply(guard(condition, resolve.apply(input)));
+        List<Expr> values = arguments.stream().map(mapper).toList();
+        List<OrderKey> keys = new ArrayList<>();
+        for (OrderKey key : order) {
+            int argument = arguments.indexOf(key.expr());
+            keys.add(new OrderKey(
+                    argument < 0 ? mapper.apply(key.expr()) : values.get(argument),
+                    key.descending(),
+                    key.nullsFirst()));
+        }
+        return new BoundCall(kind, function, values, distinct, keys, condition, window, ignoreNulls, repetition);
+    }
 
-boolean usesOnlyOuterColumns() {
+    boolean usesOnlyOuterColumns() {
         return inputs().stream().noneMatch(Exprs::usesColumns)
                 && inputs().stream().anyMatch(input -> Exprs.contains(input, CorrelationRef.class::isInstance));
     }
 
     /** Converts an aggregate. {@code columns} returns the input column that holds an expression. */
     AggregateCall toAggregate(ToIntFunction<Expr> columns) {
-        
+
         return new AggregateCall(
                 function == null
                         ? AggregateFunction.GROUPING
@@ -125,7 +128,7 @@ boolean usesOnlyOuterColumns() {
 
     /** Keeps a computed input from being evaluated, and perhaps failing, for rows that FILTER rejects. */
     private static Expr guard(@Nullable Expr filter, Expr input) {
-return filter == null || input instanceof ColumnRef || !(Exprs.usesColumns(input) || Exprs.isVolatile(input))
+        return filter == null || input instanceof ColumnRef || !(Exprs.usesColumns(input) || Exprs.isVolatile(input))
                 ? input
                 : new Case(List.of(new Case.When(filter, input)), Literal.ofNull(input.type()), input.type());
     }

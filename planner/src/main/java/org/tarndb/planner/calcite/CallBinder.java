@@ -69,7 +69,8 @@ final class CallBinder {
                 order,
                 filter,
                 window,
-                node.nullTreatment() == FunctionCall.NullTreatment.IGNORE, 0);
+                node.nullTreatment() == FunctionCall.NullTreatment.IGNORE,
+                0);
     }
 
     private QueryScope argumentScope(CallKind kind) {

@@ -2,8 +2,6 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.exec.subquery.CteScan;
-import org.tarndb.planner.expr.Expr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,7 +25,9 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.exec.setop.RecursiveUnion;
 import org.tarndb.planner.exec.setop.WorkTableScan;
+import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -54,7 +54,7 @@ final class CommonTableDefinition {
     private boolean recursive;
     private boolean correlated;
     private boolean materialized;
-private boolean hasSideEffects;
+    private boolean hasSideEffects;
     private int reads;
 
     private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
@@ -88,25 +88,38 @@ private boolean hasSideEffects;
     }
 
     /** Makes each run of a query evaluate the correlated, materialized tables of its WITH clause again. */
-static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
-List<CommonTableDefinition> tables = inside.commonTables().values().stream()
-.filter(table -> table.correlated && table.reads > 0 && !table.isInlined() && !outside.commonTables().containsValue(table)).toList();
-if (tables.isEmpty()) {
-return query;
-}
-List<Expr> expressions = new ArrayList<>();
-tables.forEach(table -> collectExpressions(table.rel(), expressions));
-List<SubPlan> subPlans = tables.stream().map(CommonTableDefinition::subPlan).toList();
-RelNode input = query.input();
-return new AnalyzedQuery(new OperatorRel(input.getCluster(), List.of(input), input.getRowType(), expressions, true, plans -> new CteScan.Scope(plans.get(0), subPlans)), query.columns());
-}
+    static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
+        List<CommonTableDefinition> tables = inside.commonTables().values().stream()
+                .filter(table -> table.correlated
+                        && table.reads > 0
+                        && !table.isInlined()
+                        && !outside.commonTables().containsValue(table))
+                .toList();
+        if (tables.isEmpty()) {
+            return query;
+        }
+        List<Expr> expressions = new ArrayList<>();
+        tables.forEach(table -> collectExpressions(table.rel(), expressions));
+        List<SubPlan> subPlans =
+                tables.stream().map(CommonTableDefinition::subPlan).toList();
+        RelNode input = query.input();
+        return new AnalyzedQuery(
+                new OperatorRel(
+                        input.getCluster(),
+                        List.of(input),
+                        input.getRowType(),
+                        expressions,
+                        true,
+                        plans -> new CteScan.Scope(plans.get(0), subPlans)),
+                query.columns());
+    }
 
-private static void collectExpressions(RelNode rel, List<Expr> expressions) {
-expressions.addAll(Rels.expressions(rel));
-rel.getInputs().forEach(input -> collectExpressions(input, expressions));
-}
+    private static void collectExpressions(RelNode rel, List<Expr> expressions) {
+        expressions.addAll(Rels.expressions(rel));
+        rel.getInputs().forEach(input -> collectExpressions(input, expressions));
+    }
 
-RelNode rel() {
+    RelNode rel() {
         return Objects.requireNonNull(result).input();
     }
 
@@ -116,7 +129,8 @@ RelNode rel() {
 
     boolean isInlined() {
         // A data-modifying statement has a subplan of its own.
-        return (correlated && !hasSideEffects) || node.query() instanceof ModifyingQuery
+        return (correlated && !hasSideEffects)
+                || node.query() instanceof ModifyingQuery
                 || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
     }
 
@@ -186,7 +200,7 @@ RelNode rel() {
         int outerUses = outerUses();
         int sideEffects = environment.context().sideEffects();
         Environment outside = environment.inDefinitionOf(this);
-Environment inner = outside;
+        Environment inner = outside;
         Query body = node.query();
         if (body instanceof QueryExpression query
                 && query.with() != null
@@ -205,7 +219,7 @@ Environment inner = outside;
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));
         correlated |= outerUses() != outerUses;
         hasSideEffects = environment.context().sideEffects() != sideEffects;
-materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
+        materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
     }
 
     private int outerUses() {

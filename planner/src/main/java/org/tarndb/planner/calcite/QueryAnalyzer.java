@@ -111,10 +111,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             return analyze(merged);
         }
         Environment inner = node.with() == null ? environment : CommonTableDefinition.declare(node.with(), environment);
-return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
-}
+        return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
+    }
 
-private AnalyzedQuery applyClauses(QueryExpression node, Environment inner) {
+    private AnalyzedQuery applyClauses(QueryExpression node, Environment inner) {
         if (node.body() instanceof Select select) {
             return select(select, node, inner);
         }

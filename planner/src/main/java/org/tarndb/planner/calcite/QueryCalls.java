@@ -23,7 +23,7 @@ final class QueryCalls {
     private final List<BoundCall> calls = new ArrayList<>();
     private final Map<BoundCall, Expr> columns = new HashMap<>();
     private final WindowBinder windows;
-private boolean bindsKeys;
+    private boolean bindsKeys;
 
     QueryCalls(Environment environment, RowScope row) {
         this.environment = environment;
@@ -40,21 +40,21 @@ private boolean bindsKeys;
     }
 
     /** Starts the clauses in which a volatile call stands for an equal call in the select list, such as ORDER BY. */
-void beginKeys() {
-bindsKeys = true;
-}
+    void beginKeys() {
+        bindsKeys = true;
+    }
 
-/** Returns the virtual column for an occurrence of a call. Equal calls share a column unless they are volatile. */
-Expr add(BoundCall call) {
-BoundCall distinct = call;
-while (!bindsKeys && columns.containsKey(distinct) && call.isVolatile()) {
-distinct = distinct.repeat();
-}
-return column(distinct);
-}
+    /** Returns the virtual column for an occurrence of a call. Equal calls share a column unless they are volatile. */
+    Expr add(BoundCall call) {
+        BoundCall distinct = call;
+        while (!bindsKeys && columns.containsKey(distinct) && call.isVolatile()) {
+            distinct = distinct.repeat();
+        }
+        return column(distinct);
+    }
 
-/** Returns the virtual column of a call, adding one if the call is new. */
-Expr column(BoundCall call) {
+    /** Returns the virtual column of a call, adding one if the call is new. */
+    Expr column(BoundCall call) {
         return columns.computeIfAbsent(call, unused -> {
             calls.add(call);
             return new ColumnRef(row.width() + calls.size() - 1, call.type(), call.nullable());

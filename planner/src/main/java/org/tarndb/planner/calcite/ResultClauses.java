@@ -2,8 +2,6 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.analyzer.StatementErrors;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +21,8 @@ import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.calcite.operator.OperatorRel;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.setop.DistinctOn;
@@ -126,12 +126,12 @@ final class ResultClauses {
             rel = Rels.aggregate(rel, ImmutableBitSet.range(input.size()), List.of());
         }
         if (!distinctOn.isEmpty()) {
-rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
-} else if (!locks.isEmpty()) {
-rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
-}
-return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || !locks.isEmpty());
-}
+            rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
+        } else if (!locks.isEmpty()) {
+            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
+        }
+        return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || !locks.isEmpty());
+    }
 
     /**
      * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after it.
@@ -140,28 +140,39 @@ return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty()
         if (isSortKey) {
             return input.reference(item);
         }
-        return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item)) ? input.referenceSeparately(item) : input.defer(item);
+        return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item))
+                ? input.referenceSeparately(item)
+                : input.defer(item);
     }
 
     private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, boolean sorted) {
-RowLimit limit = clauses.limit();
+        RowLimit limit = clauses.limit();
         Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
         Expr fetch = limit == null ? null : rowCount(limit.count(), "LIMIT");
         List<SortKey> pending = sorted ? List.of() : keys;
-boolean isVolatile = limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
-List<ResultColumn> columns = OutputColumn.columns(query.columns());
-if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
-if (limit.withTies()) {
-throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
-}
-RelNode items = environment.subqueries().project(Rels.sort(query.input(), pending, null, null), OutputColumn.exprs(query.columns()));
-return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), columns);
-}
-AnalyzedQuery limited = new AnalyzedQuery(
-limit != null && limit.withTies() ? withTies(query.input(), keys, offset, fetch, limit) : Rels.sort(query.input(), pending, offset, fetch), query.columns());
-// The extra node keeps the conditions of an outer query from rejecting rows before the items are evaluated.
-return isVolatile ? AnalyzedQuery.of(OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan), columns) : limited;
-}
+        boolean isVolatile =
+                limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
+        List<ResultColumn> columns = OutputColumn.columns(query.columns());
+        if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
+            if (limit.withTies()) {
+                throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
+            }
+            RelNode items = environment
+                    .subqueries()
+                    .project(Rels.sort(query.input(), pending, null, null), OutputColumn.exprs(query.columns()));
+            return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), columns);
+        }
+        AnalyzedQuery limited = new AnalyzedQuery(
+                limit != null && limit.withTies()
+                        ? withTies(query.input(), keys, offset, fetch, limit)
+                        : Rels.sort(query.input(), pending, offset, fetch),
+                query.columns());
+        // The extra node keeps the conditions of an outer query from rejecting rows before the items are evaluated.
+        return isVolatile
+                ? AnalyzedQuery.of(
+                        OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan), columns)
+                : limited;
+    }
 
     private RelNode withTies(
             RelNode input, List<SortKey> keys, @Nullable Expr offset, @Nullable Expr fetch, RowLimit limit) {

@@ -49,7 +49,7 @@ final class SelectAnalyzer {
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
         calls.beginKeys();
-ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
+        ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = grouping();
         checkLocking(clauses.locks(), grouping != null);
 

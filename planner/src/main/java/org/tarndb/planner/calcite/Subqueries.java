@@ -301,8 +301,9 @@ final class Subqueries {
             definitions.put(
                     runner, new Definition(runner, rel, test, columns().stream().anyMatch(ResultColumn::nullable)));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
-            Volatility volatility =
-                    hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs()) ? Volatility.VOLATILE : Volatility.STABLE;
+            Volatility volatility = hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs())
+                    ? Volatility.VOLATILE
+                    : Volatility.STABLE;
             Expr subquery = new Subquery(runner, values, type, volatility);
             if (outer.scope().standalone()) {
                 planAll(subquery);

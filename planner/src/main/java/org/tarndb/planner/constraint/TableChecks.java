@@ -62,11 +62,11 @@ public final class TableChecks {
         /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table, EvaluationContext context) {
             TableChecks checks = compiled.getIfPresent(table);
-if (checks == null) {
-checks = new TableChecks(table);
-compiled.put(table, checks);
-}
-return checks.of(table, context);
+            if (checks == null) {
+                checks = new TableChecks(table);
+                compiled.put(table, checks);
+            }
+            return checks.of(table, context);
         }
     }
 }

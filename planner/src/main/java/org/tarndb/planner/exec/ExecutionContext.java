@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec;
 
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.expr.CompiledExpr;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +9,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
@@ -43,7 +43,7 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
-private boolean orderSensitive;
+        private boolean orderSensitive;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
@@ -138,7 +138,8 @@ private boolean orderSensitive;
     }
 
     public void setRowGoal(long rows) {
-        bindings.rowGoal = rows; }
+        bindings.rowGoal = rows;
+    }
 
     /**
      * Returns how many rows an operator may evaluate some expressions for at a time. PostgreSQL passes each row through

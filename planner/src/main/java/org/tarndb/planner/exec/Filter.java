@@ -4,8 +4,6 @@ import java.util.List;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /** A node that keeps the input rows for which a condition is TRUE. */
@@ -39,5 +37,4 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
             return memory.filter(batch, condition);
         });
     }
-    
 }

@@ -52,14 +52,14 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         private final List<CompiledExpr> expressions;
         private final ExecutionContext context;
         private final ExpressionMemory memory;
-private final int batchRows;
+        private final int batchRows;
 
         ProjectOperator(Operator input, List<CompiledExpr> expressions, ExecutionContext context) {
             this.input = new BatchCursor(input);
             this.expressions = expressions;
             this.context = context;
             this.memory = new ExpressionMemory(expressions, context);
-this.batchRows = context.batchRows(expressions);
+            this.batchRows = context.batchRows(expressions);
         }
 
         @Override

@@ -1,10 +1,10 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.planner.function.Function.Volatility;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -23,10 +23,14 @@ public abstract class CompiledExpr {
     // Computed on first use. A race only repeats the computation.
     private @Nullable Boolean largeValues;
     private @Nullable List<Integer> inputColumns;
-private @Nullable Sensitivity sensitivity;
+    private @Nullable Sensitivity sensitivity;
 
-/** When the order in which rows are evaluated can be observed. */
-private enum Sensitivity { NEVER, IF_SEEDED, ALWAYS }
+    /** When the order in which rows are evaluated can be observed. */
+    private enum Sensitivity {
+        NEVER,
+        IF_SEEDED,
+        ALWAYS
+    }
 
     CompiledExpr(Expr source) {
         this.source = source;
@@ -116,17 +120,20 @@ private enum Sensitivity { NEVER, IF_SEEDED, ALWAYS }
     public final boolean isOrderSensitive(EvaluationContext context) {
         Sensitivity known = sensitivity;
         if (known == null) {
-            known = Exprs.contains(source, CompiledExpr::observesOrder) ? Sensitivity.ALWAYS
-               : Exprs.isVolatile(source) ? Sensitivity.IF_SEEDED : Sensitivity.NEVER;
+            known = Exprs.contains(source, CompiledExpr::observesOrder)
+                    ? Sensitivity.ALWAYS
+                    : Exprs.isVolatile(source) ? Sensitivity.IF_SEEDED : Sensitivity.NEVER;
             sensitivity = known;
         }
         return known == Sensitivity.ALWAYS
-                || (known == Sensitivity.IF_SEEDED && context.session().services().isSeeded());
+                || (known == Sensitivity.IF_SEEDED
+                        && context.session().services().isSeeded());
     }
 
     private static boolean observesOrder(Expr node) {
         return Exprs.volatility(node) == Volatility.VOLATILE
-                && !(node instanceof Let.Variable || (node instanceof Call call && call.function().isRandom()));
+                && !(node instanceof Let.Variable
+                        || (node instanceof Call call && call.function().isRandom()));
     }
 
     private static boolean allocatesLargeValue(Expr node) {

@@ -141,7 +141,7 @@ public final class Exprs {
     }
 
     /** Returns the volatility of a node, ignoring its children. */
-static Volatility volatility(Expr node) {
+    static Volatility volatility(Expr node) {
         if (node instanceof CompositeExpr composite) {
             return composite.volatility();
         }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import java.util.concurrent.atomic.AtomicReference;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
@@ -228,10 +228,12 @@ public final class FunctionRegistry {
         }
 
         /** Loads without a lock, because an application's library may wait. The first result wins. */
-Map<String, List<FunctionDefinition>> byName() {
-if (byName.get() == null) { byName.compareAndSet(null, load()); }
-return Objects.requireNonNull(byName.get());
-}
+        Map<String, List<FunctionDefinition>> byName() {
+            if (byName.get() == null) {
+                byName.compareAndSet(null, load());
+            }
+            return Objects.requireNonNull(byName.get());
+        }
 
         private Map<String, List<FunctionDefinition>> load() {
             Map<String, List<FunctionDefinition>> loaded = new HashMap<>();

@@ -1,27 +1,27 @@
 package org.tarndb.planner.security;
 
-import org.tarndb.parser.ast.statement.Reindex;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Locale;
 import java.util.HashSet;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -31,9 +31,9 @@ public final class ErrorRedaction {
     private static final Pattern REVEALING = Pattern.compile("(40|XX)...|55P03");
 
     /** The SQLSTATEs of failed expressions and conversions, whose messages may quote the value. */
-private static final Pattern DATA_ERROR = Pattern.compile("(22|38)...|54000");
+    private static final Pattern DATA_ERROR = Pattern.compile("(22|38)...|54000");
 
-private ErrorRedaction() {}
+    private ErrorRedaction() {}
 
     /** Replaces a parse error, which may quote any token, if the statement contains a password. */
     public static TarnException withoutPassword(TarnException error, String sql) {
@@ -60,23 +60,31 @@ private ErrorRedaction() {}
         if (error.code() == ErrorCode.LOCK_NOT_AVAILABLE || error.code() == ErrorCode.INTERRUPTED) {
             message = message.replaceFirst("(?s)(?<= lock) on .*", "");
             showsDetail = false;
-        } else if (DATA_ERROR.matcher(state).matches() && (statement instanceof Reindex || changesHiddenRows(user, privileges))) {
-            return new TarnException(error.code(), error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))
-                 .withDetail("The message is withheld because it may quote a row that the user cannot read.");
+        } else if (DATA_ERROR.matcher(state).matches()
+                && (statement instanceof Reindex || changesHiddenRows(user, privileges))) {
+            return new TarnException(
+                            error.code(),
+                            error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                    .withDetail("The message is withheld because it may quote a row that the user cannot read.");
         } else if (DATA_ERROR.matcher(state).matches()) {
             showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
         } else if (state.startsWith("23")) {
-            showsDetail = statement instanceof AlterTable || statement instanceof CreateIndex ? ownsSubject(error, user) : canReadModifiedTables(user, privileges);
+            showsDetail = statement instanceof AlterTable || statement instanceof CreateIndex
+                    ? ownsSubject(error, user)
+                    : canReadModifiedTables(user, privileges);
         } else if (REVEALING.matcher(state).matches()) {
             showsDetail = false;
         }
-        return error.wrap(error.code(), message).withDetail(showsDetail ? error.detail() : null).withoutCause();
+        return error.wrap(error.code(), message)
+                .withDetail(showsDetail ? error.detail() : null)
+                .withoutCause();
     }
 
     /** Returns false if DDL on the user's table has violated a foreign key of another user's table. */
     private static boolean ownsSubject(TarnException error, Authorizer user) {
         TarnException.Subject subject = error.subject();
-        SchemaObject table = subject == null ? null : user.catalog().object(new TableName(subject.schema(), subject.table()));
+        SchemaObject table =
+                subject == null ? null : user.catalog().object(new TableName(subject.schema(), subject.table()));
         return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);
     }
 
@@ -96,7 +104,8 @@ private ErrorRedaction() {}
     }
 
     private static boolean changesRows(ForeignKeyDef key) {
-        return Stream.of(key.onDelete(), key.onUpdate()).anyMatch(action -> action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT);
+        return Stream.of(key.onDelete(), key.onUpdate())
+                .anyMatch(action -> action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT);
     }
 
     private static boolean canReadModifiedTables(Authorizer user, RequiredPrivileges privileges) {
@@ -116,12 +125,14 @@ private ErrorRedaction() {}
     /** Adds a table and all tables that reference it, directly or indirectly. */
     static void addWithReferencing(SchemaObject table, Catalog catalog, Set<SchemaObject> tables) {
         addWithReferencing(table, catalog, key -> true, tables);
-}
+    }
 
-private static void addWithReferencing(SchemaObject table, Catalog catalog, Predicate<ForeignKeyDef> follows, Set<SchemaObject> tables) {
-if (tables.add(table)) {
-catalog.referencesTo(table.id()).stream().filter(reference -> follows.test(reference.key()))
-.forEach(reference -> addWithReferencing(reference.table(), catalog, follows, tables));
-}
+    private static void addWithReferencing(
+            SchemaObject table, Catalog catalog, Predicate<ForeignKeyDef> follows, Set<SchemaObject> tables) {
+        if (tables.add(table)) {
+            catalog.referencesTo(table.id()).stream()
+                    .filter(reference -> follows.test(reference.key()))
+                    .forEach(reference -> addWithReferencing(reference.table(), catalog, follows, tables));
+        }
     }
 }

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.statement.EagerQueryPlan;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -11,6 +9,8 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -89,20 +89,23 @@ final class DefaultPortal implements Portal {
     }
 
     private Result execute() {
-DefaultPreparedSql prepared = statement.prepared();
-// Lazy side effects need a transaction that lasts until the last row is fetched.
-if (prepared == null || !(prepared.planned().plan() instanceof EagerQueryPlan) || lifetime != Lifetime.UNTIL_TRANSACTION_END || prepared.session().transaction().commitsEachStatement()) {
-return statement.execute(parameters, cancellation);
-}
-prepared.session().setFetchesOnDemand(true);
-try {
-return statement.execute(parameters, cancellation);
-} finally {
-prepared.session().setFetchesOnDemand(false);
-}
-}
+        DefaultPreparedSql prepared = statement.prepared();
+        // Lazy side effects need a transaction that lasts until the last row is fetched.
+        if (prepared == null
+                || !(prepared.planned().plan() instanceof EagerQueryPlan)
+                || lifetime != Lifetime.UNTIL_TRANSACTION_END
+                || prepared.session().transaction().commitsEachStatement()) {
+            return statement.execute(parameters, cancellation);
+        }
+        prepared.session().setFetchesOnDemand(true);
+        try {
+            return statement.execute(parameters, cancellation);
+        } finally {
+            prepared.session().setFetchesOnDemand(false);
+        }
+    }
 
-/** Completes the portal with a command tag, without executing its statement. */
+    /** Completes the portal with a command tag, without executing its statement. */
     void skip(String tag) {
         started = true;
         command = tag;
@@ -123,29 +126,33 @@ prepared.session().setFetchesOnDemand(false);
         if (rows != null) {
             failed = true;
             if (rows.isStreaming() || !isCommand()) {
-cancellation.throwIfCancelled();
-}
-if (!advance(rows)) { close(); }
+                cancellation.throwIfCancelled();
+            }
+            if (!advance(rows)) {
+                close();
+            }
             failed = false;
         }
-        return rows; }
+        return rows;
+    }
 
-/** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
-private boolean isCommand() {
-DefaultPreparedSql prepared = statement.prepared();
-return prepared != null && prepared.planned().plan() instanceof CommandPlan;
-}
+    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    private boolean isCommand() {
+        DefaultPreparedSql prepared = statement.prepared();
+        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+    }
 
-private boolean advance(Rows source) {
-try {
-return source.next();
-} catch (TarnException e) {
-DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
-throw prepared.session().identity().redact(e, prepared);
-}
-}
+    private boolean advance(Rows source) {
+        try {
+            return source.next();
+        } catch (TarnException e) {
+            DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
+            throw prepared.session().identity().redact(e, prepared);
+        }
+    }
 
-@Override public String tag(long fetchedRows) {
+    @Override
+    public String tag(long fetchedRows) {
         return switch (command) {
             case "SELECT", "INSERT 0", "UPDATE", "DELETE", "MERGE", "COPY", "FETCH", "MOVE" ->
                 command + " " + (updateCount + fetchedRows);

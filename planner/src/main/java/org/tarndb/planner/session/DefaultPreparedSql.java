@@ -1,15 +1,10 @@
 package org.tarndb.planner.session;
 
-import java.util.regex.Pattern;
-import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.QueryPlan;
-import org.tarndb.planner.command.ExplainPlan;
-import org.tarndb.planner.analyzer.RequiredPrivileges;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -19,14 +14,19 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -44,7 +44,7 @@ import org.tarndb.storage.type.SqlType;
 final class DefaultPreparedSql implements PreparedSql {
     private static final Pattern READING_COMMAND = Pattern.compile("SHOW|CHECK TABLE|FETCH|SELECT");
 
-private final DefaultSession session;
+    private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
@@ -95,30 +95,32 @@ private final DefaultSession session;
     }
 
     /** Returns the privileges that the statement needs. Those of an untyped statement are known once it has run. */
-RequiredPrivileges privileges() {
-return typed().privileges();
-}
+    RequiredPrivileges privileges() {
+        return typed().privileges();
+    }
 
-@Override
-public boolean hasEffects() {
-StatementPlan plan = typed().plan();
-if (plan instanceof ExplainPlan explain) {
-return explain.options().analyze() && !(explain.explained() instanceof QueryPlan);
-}
+    @Override
+    public boolean hasEffects() {
+        StatementPlan plan = typed().plan();
+        if (plan instanceof ExplainPlan explain) {
+            return explain.options().analyze() && !(explain.explained() instanceof QueryPlan);
+        }
 
-return plan instanceof CommandPlan command ? !READING_COMMAND.matcher(command.command()).lookingAt() : !(plan instanceof QueryPlan);
-}
+        return plan instanceof CommandPlan command
+                ? !READING_COMMAND.matcher(command.command()).lookingAt()
+                : !(plan instanceof QueryPlan);
+    }
 
-/** Returns whether the current plan can be used for some parameter values. */
+    /** Returns whether the current plan can be used for some parameter values. */
     boolean accepts(Parameters values) {
         return fixedTypes || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
     }
 
     private PlannedStatement typed() {
-return retyped == null || isTyped() ? planned : retyped.planned;
-}
+        return retyped == null || isTyped() ? planned : retyped.planned;
+    }
 
-private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
+    private static StatementKind kindOf(Statement statement, PlannedStatement planned) {
         if (planned.plan() instanceof UntypedPlan untyped) {
             return untyped.kind();
         }

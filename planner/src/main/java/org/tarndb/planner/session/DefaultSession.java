@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -36,6 +35,7 @@ import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -104,8 +104,9 @@ public final class DefaultSession implements Session {
 
     private @Nullable StatementContext running;
     /** Whether a cursor is opening a query, whose side effects then occur only for the rows that are fetched. */
-private boolean fetchesOnDemand;
-private boolean closed;
+    private boolean fetchesOnDemand;
+
+    private boolean closed;
     private volatile boolean clusterConsole;
 
     DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
@@ -418,7 +419,10 @@ private boolean closed;
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(plan instanceof EagerQueryPlan eager && fetchesOnDemand ? eager.openLazily(view, context) : plan.open(view, context));
+        return Result.ofRows(
+                plan instanceof EagerQueryPlan eager && fetchesOnDemand
+                        ? eager.openLazily(view, context)
+                        : plan.open(view, context));
     }
 
     /**
@@ -428,12 +432,14 @@ private boolean closed;
     private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
             StatementPlan plan = currentPlan(prepared, scope.view(), context);
-            Rows locked = plan instanceof LockingPlan locking ? locking.open(scope, context) : ((QueryPlan) plan).open(scope.view(), context);
-if (!transaction.commitsEachStatement()) {
-scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
-}
-return locked;
-});
+            Rows locked = plan instanceof LockingPlan locking
+                    ? locking.open(scope, context)
+                    : ((QueryPlan) plan).open(scope.view(), context);
+            if (!transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
+            }
+            return locked;
+        });
         return Result.ofRows(rows);
     }
 
@@ -582,9 +588,11 @@ return locked;
         copyOutput = output;
     }
 
-    void setFetchesOnDemand(boolean onDemand) { fetchesOnDemand = onDemand; }
+    void setFetchesOnDemand(boolean onDemand) {
+        fetchesOnDemand = onDemand;
+    }
 
-void setBinaryCopy(@Nullable BinaryCopyStream stream) {
+    void setBinaryCopy(@Nullable BinaryCopyStream stream) {
         binaryCopy = stream;
     }
 

@@ -15,10 +15,13 @@ abstract class ForwardingRows implements Rows {
 
     @Override
     public List<ResultColumn> columns() {
-        return source.columns(); }
+        return source.columns();
+    }
 
-@Override
-public boolean isStreaming() { return source.isStreaming(); }
+    @Override
+    public boolean isStreaming() {
+        return source.isStreaming();
+    }
 
     @Override
     public boolean isNull(int column) {

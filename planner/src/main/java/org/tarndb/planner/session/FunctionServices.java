@@ -24,7 +24,7 @@ final class FunctionServices implements SessionServices {
     private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
     private boolean seeded;
-private long lastMicros;
+    private long lastMicros;
     private Consumer<String> notices = message -> {};
 
     FunctionServices(DefaultSession session) {
@@ -131,18 +131,19 @@ private long lastMicros;
         if (random == null) {
             random = new Random(env().entropy().nextLong());
         }
-        return random; }
+        return random;
+    }
 
-@Override
-public void setSeed(long seed) {
-random().setSeed(seed);
-seeded = true;
-}
+    @Override
+    public void setSeed(long seed) {
+        random().setSeed(seed);
+        seeded = true;
+    }
 
-@Override
-public boolean isSeeded() {
-return seeded;
-}
+    @Override
+    public boolean isSeeded() {
+        return seeded;
+    }
 
     @Override
     public long ascendingMicros() {

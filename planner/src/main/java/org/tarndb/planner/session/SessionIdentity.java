@@ -132,10 +132,6 @@ final class SessionIdentity {
         }
         return failed == null
                 ? ErrorRedaction.forUser(error, authorizer(), null, RequiredPrivileges.NONE)
-                : ErrorRedaction.forUser(
-                        error,
-                        authorizer(),
-                        failed.parsed().statement(),
-                        failed.privileges());
+                : ErrorRedaction.forUser(error, authorizer(), failed.parsed().statement(), failed.privileges());
     }
 }

@@ -97,7 +97,7 @@ public final class InformationSchema {
     /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
     public PgObjects describe(Catalog catalog) {
         PgObjects objects = descriptions.getIfPresent(catalog);
-if (objects == null) {
+        if (objects == null) {
             Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
@@ -106,9 +106,9 @@ if (objects == null) {
                                     .map(column -> new ColumnDef(column.name(), column.type(), true, null))
                                     .toList()));
             objects = new PgObjects(catalog, views);
-descriptions.put(catalog, objects);
-}
-return objects;
+            descriptions.put(catalog, objects);
+        }
+        return objects;
     }
 
     /** Registers a view. The {@code rows} function appends the view's rows to a list. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.security;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -8,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.StatementVisitor;
@@ -300,7 +299,7 @@ class PrivilegeRulesTest {
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             CREATE INDEX ON h ((100 / n)) | UPDATE h SET n = 0 | 22012
             CREATE INDEX ON h (n) WHERE 100 / n > 0 | UPDATE h SET n = 0 | 22012
             CREATE INDEX ON h ((CASE n WHEN 0 THEN k::int END)) | UPDATE h SET n = 0 | 22P02
@@ -325,33 +324,34 @@ class PrivilegeRulesTest {
             SELECT 1 | UPDATE h SET n = (SELECT k::int) | 42501
             BEGIN; DELETE FROM h | SET lock_timeout = 1; DELETE FROM h | 55P03
             """)
-void errorsDiscloseNoRows(String setup, String sql, String state) {
-run(admin, """
+    void errorsDiscloseNoRows(String setup, String sql, String state) {
+        run(admin, """
                 CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1);
                 CREATE TABLE h (k text PRIMARY KEY,
                     n int DEFAULT 0 REFERENCES p ON UPDATE CASCADE ON DELETE SET DEFAULT);
                 INSERT INTO h VALUES ('hidden', 1);
                 GRANT ALL ON p TO eve; GRANT INSERT, UPDATE, DELETE ON h TO eve""");
-run(admin, setup);
-TarnException error = failure(sql);
-assertEquals(state, error.code().sqlState(), error::getMessage);
-for (Throwable part = error; part != null; part = part.getCause()) {
-assertFalse(part.toString().contains("hidden"), part.toString());
-}
-}
+        run(admin, setup);
+        TarnException error = failure(sql);
+        assertEquals(state, error.code().sqlState(), error::getMessage);
+        for (Throwable part = error; part != null; part = part.getCause()) {
+            assertFalse(part.toString().contains("hidden"), part.toString());
+        }
+    }
 
-@Test
-void readerSeesValuesInErrors() {
-run(admin, "ALTER TABLE t ADD CHECK (id > 0 OR secret::int > 0); GRANT SELECT, UPDATE ON t TO eve");
-assertTrue(failure("UPDATE t SET id = 0").primaryMessage().contains("\"x\""));
-}
+    @Test
+    void readerSeesValuesInErrors() {
+        run(admin, "ALTER TABLE t ADD CHECK (id > 0 OR secret::int > 0); GRANT SELECT, UPDATE ON t TO eve");
+        assertTrue(failure("UPDATE t SET id = 0").primaryMessage().contains("\"x\""));
+    }
 
-@Test void lockErrorsHideOtherTransactions() {
+    @Test
+    void lockErrorsHideOtherTransactions() {
         run(admin, "GRANT ALL ON t TO eve");
         run(admin, "BEGIN; UPDATE t SET secret = 'y'");
         TarnException error = failure("SELECT * FROM t FOR UPDATE NOWAIT");
         assertEquals(ErrorCode.LOCK_NOT_AVAILABLE, error.code());
-assertEquals("could not obtain lock", error.primaryMessage());
+        assertEquals("could not obtain lock", error.primaryMessage());
         assertNull(error.detail());
     }
 

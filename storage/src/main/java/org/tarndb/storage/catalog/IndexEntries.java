@@ -141,9 +141,10 @@ public final class IndexEntries {
                 throw e;
             }
             throw e.wrap(
-                    e.code(),
-                    "could not evaluate expression of index \"" + index.name() + "\": " + e.primaryMessage())
-.withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \"" + table.name() + "\".");
+                            e.code(),
+                            "could not evaluate expression of index \"" + index.name() + "\": " + e.primaryMessage())
+                    .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \""
+                            + table.name() + "\".");
         }
     }
 

@@ -93,17 +93,19 @@ public final class TarnException extends RuntimeException {
     }
 
     /** Returns a copy without the cause and the suppressed exceptions. */
-public TarnException withoutCause() {
-return new TarnException(code, primaryMessage, detail, hint, position, subject, null);
-}
+    public TarnException withoutCause() {
+        return new TarnException(code, primaryMessage, detail, hint, position, subject, null);
+    }
 
-/** Returns the error to report in place of this one if the failed operation may have taken effect. */
-public TarnException asUnknownOutcome(String message) {
-return code.sqlState().equals(ErrorCode.OUTCOME_UNKNOWN.sqlState()) ? this
-: wrap(ErrorCode.OUTCOME_UNKNOWN, message + ": " + primaryMessage).withHint("Check the outcome before retrying.");
-}
+    /** Returns the error to report in place of this one if the failed operation may have taken effect. */
+    public TarnException asUnknownOutcome(String message) {
+        return code.sqlState().equals(ErrorCode.OUTCOME_UNKNOWN.sqlState())
+                ? this
+                : wrap(ErrorCode.OUTCOME_UNKNOWN, message + ": " + primaryMessage)
+                        .withHint("Check the outcome before retrying.");
+    }
 
-/** Returns a new error that has this one as its cause and keeps its detail, hint and position. */
+    /** Returns a new error that has this one as its cause and keeps its detail, hint and position. */
     public TarnException wrap(ErrorCode newCode, String message) {
         return new TarnException(newCode, message, detail, hint, position, subject, this);
     }

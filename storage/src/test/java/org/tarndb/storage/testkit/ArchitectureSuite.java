@@ -8,11 +8,11 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import java.io.IOException;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -73,12 +73,13 @@ public abstract class ArchitectureSuite {
     }
 
     /** Calcite's loader is exempt: no other thread can use the cache that it locks until it has finished. */
-@Test
-void virtualThreadsDoNotWaitWhilePinned() throws IOException {
-PinnedWaits.assertNone(root, "CalciteLoader.<clinit>");
-}
+    @Test
+    void virtualThreadsDoNotWaitWhilePinned() throws IOException {
+        PinnedWaits.assertNone(root, "CalciteLoader.<clinit>");
+    }
 
-@Test void packagesHaveNoCycles() {
+    @Test
+    void packagesHaveNoCycles() {
         slices().matching(root + ".(**)")
                 .should()
                 .beFreeOfCycles()

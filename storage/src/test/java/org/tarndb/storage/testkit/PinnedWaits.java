@@ -2,17 +2,7 @@ package org.tarndb.storage.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.nio.file.FileSystems;
-import java.nio.file.FileSystem;
-import java.util.Collections;
-import java.net.URI;
-import java.net.URL;
-import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.core.importer.Location;
-import com.tngtech.archunit.core.importer.Locations;
+
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassReader;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.ClassVisitor;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.Handle;
@@ -20,14 +10,16 @@ import com.tngtech.archunit.thirdparty.org.objectweb.asm.Label;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.MethodVisitor;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.Opcodes;
 import com.tngtech.archunit.thirdparty.org.objectweb.asm.Type;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A bytecode analysis that finds waits during which a virtual thread keeps its carrier thread on JDK 21: those inside a
@@ -46,7 +39,8 @@ import java.util.regex.Pattern;
  * method that receives it only stores it. Stored lambdas and the code of libraries are not followed. Reading and writing files is not a wait, because it needs no other thread.
  */
 public final class PinnedWaits {
-    private static final Pattern WAIT = Pattern.compile(String.join( "|", 
+    private static final Pattern WAIT = Pattern.compile(String.join(
+            "|",
             "java/util/concurrent/locks/.*\\.(lock|lockInterruptibly|park|await).*",
             "java/util/concurrent/\\w*(Future|Latch|Semaphore|Barrier|BlockingQueue|Service)"
                     + "\\.(get\\(|join|await|acquire|take|put|invokeAll).*",
@@ -56,14 +50,14 @@ public final class PinnedWaits {
             "java/net/(Server)?Socket\\.(accept|connect).*",
             "com/github/benmanes/caffeine/cache/\\w*Cache\\.(get|put|invalidate|cleanUp).*"));
     private static final Pattern MAP_CALLBACK = Pattern.compile("java/util/.*Map\\.(compute|merge).*");
-private static final Pattern CACHE_CALLBACK = Pattern.compile("com/github/benmanes/caffeine/.*\\.(get|build)\\(.*");
-private static final Pattern STORES_LAMBDA = Pattern.compile(".*\\.(<init>|execute|submit|add|put|set|of)\\(.*");
+    private static final Pattern CACHE_CALLBACK = Pattern.compile("com/github/benmanes/caffeine/.*\\.(get|build)\\(.*");
+    private static final Pattern STORES_LAMBDA = Pattern.compile(".*\\.(<init>|execute|submit|add|put|set|of)\\(.*");
 
-/** A lambda's body, the interface method that it implements, and the method that it is passed to. */
-private record Lambda(String body, String implemented, String creator, String receiver, boolean pinned) {}
+    /** A lambda's body, the interface method that it implements, and the method that it is passed to. */
+    private record Lambda(String body, String implemented, String creator, String receiver, boolean pinned) {}
 
-private final List<Lambda> lambdas = new ArrayList<>();
-private final Set<String> concurrentMapUsers = new HashSet<>();
+    private final List<Lambda> lambdas = new ArrayList<>();
+    private final Set<String> concurrentMapUsers = new HashSet<>();
 
     /** The methods that each method may call. Methods are named {@code owner.name(descriptor)}. */
     private final Map<String, Set<String>> calls = new HashMap<>();
@@ -76,54 +70,66 @@ private final Set<String> concurrentMapUsers = new HashSet<>();
     private PinnedWaits() {}
 
     /** Asserts that no method in a package can wait while it is pinned, except for the {@code Class.method} names given. */
-public static void assertNone(String root, String... exempt) throws IOException {
-PinnedWaits analysis = new PinnedWaits();
-for (URL url : Collections.list(PinnedWaits.class.getClassLoader().getResources("org/tarndb"))) {
-if (!url.toString().matches(".*(/test-classes/|-tests\\.jar!).*")) {
-URI uri = URI.create(url.toString());
-try (FileSystem jar = url.getProtocol().equals("jar") ? FileSystems.newFileSystem(uri, Map.of()) : null) {
-analysis.scan(Path.of(uri));
-}
-}
-}
-assertTrue(analysis.calls.keySet().stream().anyMatch(method -> method.startsWith(root.replace('.', '/'))));
-analysis.lambdas.forEach(analysis::link);
-Set<String> chains = new TreeSet<>();
+    public static void assertNone(String root, String... exempt) throws IOException {
+        PinnedWaits analysis = new PinnedWaits();
+        for (URL url : Collections.list(PinnedWaits.class.getClassLoader().getResources("org/tarndb"))) {
+            if (!url.toString().matches(".*(/test-classes/|-tests\\.jar!).*")) {
+                URI uri = URI.create(url.toString());
+                try (FileSystem jar =
+                        url.getProtocol().equals("jar") ? FileSystems.newFileSystem(uri, Map.of()) : null) {
+                    analysis.scan(Path.of(uri));
+                }
+            }
+        }
+        assertTrue(analysis.calls.keySet().stream().anyMatch(method -> method.startsWith(root.replace('.', '/'))));
+        analysis.lambdas.forEach(analysis::link);
+        Set<String> chains = new TreeSet<>();
         analysis.pinnedCalls.forEach((method, targets) -> {
             if (method.startsWith(root.replace('.', '/')) && !List.of(exempt).contains(simpleName(method))) {
                 analysis.search(method, targets, chains);
             }
         });
         assertEquals("", String.join("\n", chains), "Move the wait, or replace the monitor with a ReentrantLock");
-}
+    }
 
-private void scan(Path directory) throws IOException {
-try (Stream<Path> files = Files.walk(directory)) {
-for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
-new ClassReader(Files.readAllBytes(file)).accept(new TypeScanner(), ClassReader.SKIP_FRAMES);
-}
-}
-}
+    private void scan(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".class")).toList()) {
+                new ClassReader(Files.readAllBytes(file)).accept(new TypeScanner(), ClassReader.SKIP_FRAMES);
+            }
+        }
+    }
 
     private void link(Lambda lambda) {
-String receiver = lambda.receiver;
-boolean called = receiver.startsWith("org/tarndb/") ? mayCall(receiver, lambda.implemented, 3) : !STORES_LAMBDA.matcher(receiver).matches();
-if (!called) { return; }
-calls.computeIfAbsent(lambda.creator, unused -> new HashSet<>()).add(lambda.body);
-if (lambda.pinned || CACHE_CALLBACK.matcher(receiver).matches()
- || (MAP_CALLBACK.matcher(receiver).matches() && concurrentMapUsers.contains(owner(lambda.creator)))
- || pinnedCalls.getOrDefault(receiver, Set.of()).contains(lambda.implemented)) {
-pinnedCalls.computeIfAbsent(lambda.creator, unused -> new TreeSet<>()).add(lambda.body);
-}
-}
+        String receiver = lambda.receiver;
+        boolean called = receiver.startsWith("org/tarndb/")
+                ? mayCall(receiver, lambda.implemented, 3)
+                : !STORES_LAMBDA.matcher(receiver).matches();
+        if (!called) {
+            return;
+        }
+        calls.computeIfAbsent(lambda.creator, unused -> new HashSet<>()).add(lambda.body);
+        if (lambda.pinned
+                || CACHE_CALLBACK.matcher(receiver).matches()
+                || (MAP_CALLBACK.matcher(receiver).matches() && concurrentMapUsers.contains(owner(lambda.creator)))
+                || pinnedCalls.getOrDefault(receiver, Set.of()).contains(lambda.implemented)) {
+            pinnedCalls
+                    .computeIfAbsent(lambda.creator, unused -> new TreeSet<>())
+                    .add(lambda.body);
+        }
+    }
 
-private boolean mayCall(String method, String target, int depth) {
-return method.equals(target) || (depth > 0 && callees(method).stream().anyMatch(next -> mayCall(next, target, depth - 1)));
-}
+    private boolean mayCall(String method, String target, int depth) {
+        return method.equals(target)
+                || (depth > 0 && callees(method).stream().anyMatch(next -> mayCall(next, target, depth - 1)));
+    }
 
-private static String owner(String method) { return method.substring(0, method.indexOf('.')); }
+    private static String owner(String method) {
+        return method.substring(0, method.indexOf('.'));
+    }
 
-private void search(String method, Set<String> targets, Set<String> chains) {
+    private void search(String method, Set<String> targets, Set<String> chains) {
         Map<String, String> callers = new HashMap<>();
         Deque<String> queue = new ArrayDeque<>(targets);
         targets.forEach(target -> callers.put(target, ""));
@@ -158,7 +164,10 @@ private void search(String method, Set<String> targets, Set<String> chains) {
             related(owner, supertypes).forEach(type -> found.addAll(calls.getOrDefault(type + signature, Set.of())));
         }
         if (supertypes.containsKey(owner) && !signature.startsWith(".<")) {
-            related(owner, subtypes).stream().map(type -> type + signature).filter(calls::containsKey).forEach(found::add);
+            related(owner, subtypes).stream()
+                    .map(type -> type + signature)
+                    .filter(calls::containsKey)
+                    .forEach(found::add);
         }
         return found;
     }
@@ -184,12 +193,16 @@ private void search(String method, Set<String> targets, Set<String> chains) {
             List<String> parents = new ArrayList<>(List.of(interfaces));
             parents.add(parent);
             supertypes.put(name, parents);
-            parents.forEach(other -> subtypes.computeIfAbsent(other, unused -> new ArrayList<>()).add(name));
+            parents.forEach(other ->
+                    subtypes.computeIfAbsent(other, unused -> new ArrayList<>()).add(name));
         }
 
         @Override
-        public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] thrown) {
-            return new MethodScanner(type + "." + name + descriptor, (access & Opcodes.ACC_SYNCHRONIZED) != 0 || name.equals("<clinit>"));
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] thrown) {
+            return new MethodScanner(
+                    type + "." + name + descriptor,
+                    (access & Opcodes.ACC_SYNCHRONIZED) != 0 || name.equals("<clinit>"));
         }
     }
 
@@ -197,9 +210,9 @@ private void search(String method, Set<String> targets, Set<String> chains) {
         private final Set<String> all = new HashSet<>();
         private final Set<String> pinned = new TreeSet<>();
         private final String method;
-private final boolean alwaysPinned;
-/** The interface methods of the lambdas created since the last call, which is taken to receive them, by body. */
-private final Map<String, String> created = new HashMap<>();
+        private final boolean alwaysPinned;
+        /** The interface methods of the lambdas created since the last call, which is taken to receive them, by body. */
+        private final Map<String, String> created = new HashMap<>();
         /** The handlers of {@code finally} and {@code synchronized} blocks, by the start of the code that they cover. */
         private final Map<Label, Label> handlers = new HashMap<>();
         /** The handlers that release the monitors that are held. The compiler places each at the end of its block. */
@@ -209,7 +222,8 @@ private final Map<String, String> created = new HashMap<>();
 
         MethodScanner(String method, boolean alwaysPinned) {
             super(Opcodes.ASM9);
-            this.method = method; this.alwaysPinned = alwaysPinned;
+            this.method = method;
+            this.alwaysPinned = alwaysPinned;
             calls.put(method, all);
             pinnedCalls.put(method, pinned);
         }
@@ -238,13 +252,16 @@ private final Map<String, String> created = new HashMap<>();
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             if (bootstrap.getOwner().endsWith("LambdaMetafactory") && arguments[1] instanceof Handle body) {
-                created.put(body.getOwner() + "." + body.getName() + body.getDesc(), Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
+                created.put(
+                        body.getOwner() + "." + body.getName() + body.getDesc(),
+                        Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
             }
         }
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
-            if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) { created.clear();
+            if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
+                created.clear();
             }
         }
 
@@ -252,11 +269,16 @@ private final Map<String, String> created = new HashMap<>();
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
             String target = owner + "." + name + descriptor;
             boolean isPinned = alwaysPinned || !monitors.isEmpty();
-created.forEach((body, implemented) -> lambdas.add(new Lambda(body, implemented, method, target, isPinned)));
-created.clear();
-all.add(target);
-if (isPinned) { pinned.add(target); }
-if (owner.startsWith("java/util/concurrent/Concurrent") || name.equals("asMap")) { concurrentMapUsers.add(owner(method)); }
+            created.forEach(
+                    (body, implemented) -> lambdas.add(new Lambda(body, implemented, method, target, isPinned)));
+            created.clear();
+            all.add(target);
+            if (isPinned) {
+                pinned.add(target);
+            }
+            if (owner.startsWith("java/util/concurrent/Concurrent") || name.equals("asMap")) {
+                concurrentMapUsers.add(owner(method));
+            }
         }
     }
 }

@@ -295,11 +295,12 @@ public final class IndexBuild {
     }
 
     /** Returns the error for a statement that fails although its build may complete or resume. */
-public TarnException unknownOutcome(TarnException cause) {
-return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown").withHint("Check information_schema.tarn_index_builds.");
-}
+    public TarnException unknownOutcome(TarnException cause) {
+        return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
+                .withHint("Check information_schema.tarn_index_builds.");
+    }
 
-/** The parts of the status whose changes are reported to listeners. */
+    /** The parts of the status whose changes are reported to listeners. */
     private record Milestone(
             BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitReason, long percent, boolean ended) {}
 
@@ -383,7 +384,11 @@ return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unk
         do {
             commit = pipeline.prepare(preparation, null);
             apply(Objects.requireNonNull(changed.get()));
-            try { commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation); } catch (TarnException e) { throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet"); }
+            try {
+                commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
+            } catch (TarnException e) {
+                throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet");
+            }
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
     }

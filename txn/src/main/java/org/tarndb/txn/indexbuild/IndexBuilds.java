@@ -1,6 +1,5 @@
 package org.tarndb.txn.indexbuild;
 
-import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,18 +82,18 @@ public final class IndexBuilds implements AutoCloseable {
 
     /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
     public void resumeAll() {
-lock.lock();
-try {
-        resumeUnfinished();
-        if (pipeline.isReplicated()) {
-            context.peers().share(() -> NodeProgress.encode(localProgress()));
-            pipeline.addRoleListener(running::signalChange);
-            threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+        lock.lock();
+        try {
+            resumeUnfinished();
+            if (pipeline.isReplicated()) {
+                context.peers().share(() -> NodeProgress.encode(localProgress()));
+                pipeline.addRoleListener(running::signalChange);
+                threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+            }
+        } finally {
+            lock.unlock();
         }
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     private void followLog() {
         for (Signal changed = running.nextChange(); reconcile(); changed = running.nextChange()) {
@@ -103,17 +103,19 @@ lock.unlock();
 
     /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
     private boolean reconcile() {
-lock.lock();
-try {
-        if (!closed && registrations == 0) {
-            resumeUnfinished();
+        lock.lock();
+        try {
+            if (!closed && registrations == 0) {
+                resumeUnfinished();
+            }
+            builds.values().stream()
+                    .filter(build -> !build.isEnded())
+                    .forEach(build -> build.follow(pipeline.confirmed()));
+            return !closed;
+        } finally {
+            lock.unlock();
         }
-        builds.values().stream().filter(build -> !build.isEnded()).forEach(build -> build.follow(pipeline.confirmed()));
-        return !closed;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     @GuardedBy("lock")
     private void resumeUnfinished() {
@@ -229,14 +231,14 @@ lock.unlock();
     }
 
     private void addRegistrations(int count) {
-lock.lock();
-try {
-        registrations += count;
-        running.signalChange();
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            registrations += count;
+            running.signalChange();
+        } finally {
+            lock.unlock();
+        }
+    }
 
     /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
     private void lockType(LockOwner owner, TypeDef type) {
@@ -344,18 +346,18 @@ lock.unlock();
     }
 
     private void track(IndexBuild build) {
-lock.lock();
-try {
-        builds.put(build.index().id(), build);
-        trimHistory();
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            builds.put(build.index().id(), build);
+            trimHistory();
+        } finally {
+            lock.unlock();
+        }
+    }
 
     private void launch(IndexBuild build) {
         lock.lock();
-try {
+        try {
             if (closed) { // Unless it was canceled, the build resumes at the next open.
                 worker(build).end(databaseClosed());
                 return;
@@ -375,8 +377,8 @@ try {
                         e));
             }
         } finally {
-lock.unlock();
-}
+            lock.unlock();
+        }
     }
 
     private BuildWorker worker(IndexBuild build) {
@@ -399,32 +401,32 @@ lock.unlock();
      * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
     public @Nullable IndexBuild find(TableName name) {
-lock.lock();
-try {
-        IndexBuild foreignKeyBuild = null;
-        for (IndexBuild build : builds.values()) {
-            if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
-                if (build.kind() != BuildKind.FOREIGN_KEY) {
-                    return build;
+        lock.lock();
+        try {
+            IndexBuild foreignKeyBuild = null;
+            for (IndexBuild build : builds.values()) {
+                if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
+                    if (build.kind() != BuildKind.FOREIGN_KEY) {
+                        return build;
+                    }
+                    foreignKeyBuild = build;
                 }
-                foreignKeyBuild = build;
             }
+            return foreignKeyBuild;
+        } finally {
+            lock.unlock();
         }
-        return foreignKeyBuild;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     /** Returns the status of running and recently finished builds, in start order. */
     public List<BuildStatus> statuses() {
-lock.lock();
-try {
-        return builds.values().stream().map(IndexBuild::status).toList();
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            return builds.values().stream().map(IndexBuild::status).toList();
+        } finally {
+            lock.unlock();
+        }
+    }
 
     /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
     public List<NodeProgress> nodeProgress() {
@@ -433,15 +435,15 @@ lock.unlock();
     }
 
     private List<NodeProgress> localProgress() {
-lock.lock();
-try {
-        return builds.values().stream()
-                .map(build -> build.nodeProgress(context.peers().localNode()))
-                .toList();
-    } finally {
-lock.unlock();
-}
-}
+        lock.lock();
+        try {
+            return builds.values().stream()
+                    .map(build -> build.nodeProgress(context.peers().localNode()))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
 
     /**
      * Stops all builds and waits for their threads. Canceled builds prepare the removal of their index; the others
@@ -451,14 +453,14 @@ lock.unlock();
     public void close() {
         List<Threads.Handle> unfinished;
         lock.lock();
-try {
+        try {
             closed = true;
             shutdown.cancel(databaseClosed());
             running.signalChange();
             unfinished = List.copyOf(threads);
         } finally {
-lock.unlock();
-}
+            lock.unlock();
+        }
         unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));
     }
 

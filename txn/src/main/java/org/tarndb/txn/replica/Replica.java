@@ -1,10 +1,10 @@
 package org.tarndb.txn.replica;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -221,27 +221,27 @@ public final class Replica {
 
     /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
     public void promote(long term) {
-promotionLock.lock();
-try {
-        if (pipeline.isLeader()) {
-            return;
-        }
-        try (Pin pin = context.stores.pin()) {
-            context.reseed();
-        }
-        pipeline.underLatch(() -> {
-            LogPosition position = Objects.requireNonNull(position());
-            if (term > spentTerm && term == position.term()) {
-                spentTerm = term;
-                journal.setQueue(new SendQueue(term, csn()));
-                pipeline.promote(position.epoch());
-                TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+        promotionLock.lock();
+        try {
+            if (pipeline.isLeader()) {
+                return;
             }
-        });
-    } finally {
-promotionLock.unlock();
-}
-}
+            try (Pin pin = context.stores.pin()) {
+                context.reseed();
+            }
+            pipeline.underLatch(() -> {
+                LogPosition position = Objects.requireNonNull(position());
+                if (term > spentTerm && term == position.term()) {
+                    spentTerm = term;
+                    journal.setQueue(new SendQueue(term, csn()));
+                    pipeline.promote(position.epoch());
+                    TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+                }
+            });
+        } finally {
+            promotionLock.unlock();
+        }
+    }
 
     /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */
     public void stepDown(long term) {

@@ -60,7 +60,8 @@ public final class Sequences {
             for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
                 long id = sequence.counterId();
                 counters.put(
-                        id, new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
+                        id,
+                        new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
             }
         } finally {
             countersLock.unlock();

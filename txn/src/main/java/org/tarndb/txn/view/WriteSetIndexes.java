@@ -1,9 +1,9 @@
 package org.tarndb.txn.view;
 
-import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
@@ -67,40 +67,41 @@ public final class WriteSetIndexes {
     }
 
     private Cached cached(IndexEntries index, SortedStore changes) {
-lock.lock();
-try {
-        Cached cached = cache.get(index.index().id());
-        if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
-            cached = new Cached(index.layout(), SortedStore.empty(), SortedStore.empty(), SortedStore.empty());
-        }
-        if (cached.changes == changes) {
-            return cached;
-        }
-        StoreEditor entries = cached.entries.edit();
-        StoreEditor uncomputable = cached.uncomputable.edit();
-        StoreSpace space = sorts.stores().space(index);
-        DiffCursor<byte[]> diff = changes.changesSince(cached.changes, KeyRange.all(), cancellationCheck);
-        while (diff.next()) {
-            byte[] key = diff.key();
-            byte[] before = diff.before();
-            if (before != null && before != WriteSet.DELETED) {
-                remove(index, entries, key, before);
-                uncomputable.remove(key);
+        lock.lock();
+        try {
+            Cached cached = cache.get(index.index().id());
+            if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
+                cached = new Cached(index.layout(), SortedStore.empty(), SortedStore.empty(), SortedStore.empty());
             }
-            byte[] after = diff.after();
-            if (after != null && after != WriteSet.DELETED && !put(index, entries, key, after)) {
-                uncomputable.put(key, after);
-                uncomputable = sorts.spillIfLarge(uncomputable, sorts.stores().space(index.table()), cancellationCheck);
+            if (cached.changes == changes) {
+                return cached;
             }
-            entries = sorts.spillIfLarge(entries, space, cancellationCheck);
+            StoreEditor entries = cached.entries.edit();
+            StoreEditor uncomputable = cached.uncomputable.edit();
+            StoreSpace space = sorts.stores().space(index);
+            DiffCursor<byte[]> diff = changes.changesSince(cached.changes, KeyRange.all(), cancellationCheck);
+            while (diff.next()) {
+                byte[] key = diff.key();
+                byte[] before = diff.before();
+                if (before != null && before != WriteSet.DELETED) {
+                    remove(index, entries, key, before);
+                    uncomputable.remove(key);
+                }
+                byte[] after = diff.after();
+                if (after != null && after != WriteSet.DELETED && !put(index, entries, key, after)) {
+                    uncomputable.put(key, after);
+                    uncomputable =
+                            sorts.spillIfLarge(uncomputable, sorts.stores().space(index.table()), cancellationCheck);
+                }
+                entries = sorts.spillIfLarge(entries, space, cancellationCheck);
+            }
+            Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable.build());
+            cache.put(index.index().id(), current);
+            return current;
+        } finally {
+            lock.unlock();
         }
-        Cached current = new Cached(index.layout(), changes, entries.build(), uncomputable.build());
-        cache.put(index.index().id(), current);
-        return current;
-    } finally {
-lock.unlock();
-}
-}
+    }
 
     private static void remove(IndexEntries index, StoreEditor entries, byte[] rowKey, byte[] row) {
         byte[] key = index.keyIfComputable(row);

@@ -261,14 +261,22 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         // A publication passes all its options, so strip the layout options.
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
-        return translate(location, () -> { try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
-SnapshotExpiry expiry = new SnapshotExpiry(call, target);
-try {
-return translate(location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
-} catch (TarnException e) {
-throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "versions have expired, but some files may remain: " + e.primaryMessage()).withHint("Repeat the statement.") : e;
-}
-}
+        return translate(location, () -> {
+            try (TableHandle target =
+                    TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
+                SnapshotExpiry expiry = new SnapshotExpiry(call, target);
+                try {
+                    return translate(
+                            location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
+                } catch (TarnException e) {
+                    throw expiry.hasRemovedVersions()
+                            ? e.wrap(
+                                            ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
+                                            "versions have expired, but some files may remain: " + e.primaryMessage())
+                                    .withHint("Repeat the statement.")
+                            : e;
+                }
+            }
         });
     }
 
@@ -334,18 +342,23 @@ throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN
             Queue<String> warnings = new ConcurrentLinkedQueue<>();
             SnapshotCall collecting = new SnapshotCall(call.env(), call.access(), warnings::add, call.cancellation());
             List<PublishedTable> published = new ArrayList<>();
-try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
+            try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
                 publish(locations, collecting, handle, published);
-return published;
-} catch (TarnException e) {
-throw published.isEmpty() || e.code() == ErrorCode.PUBLICATION_OUTDATED ? e : e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "only some tables were published: " + e.primaryMessage());
-} finally {
+                return published;
+            } catch (TarnException e) {
+                throw published.isEmpty() || e.code() == ErrorCode.PUBLICATION_OUTDATED
+                        ? e
+                        : e.wrap(
+                                ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
+                                "only some tables were published: " + e.primaryMessage());
+            } finally {
                 warnings.forEach(call.warnings());
             }
         }
 
-        private void publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle, List<PublishedTable> published) {
-UUID id = call.env().entropy().nextUuid();
+        private void publish(
+                List<TableLocation> locations, SnapshotCall call, TableHandle handle, List<PublishedTable> published) {
+            UUID id = call.env().entropy().nextUuid();
             for (int i = 0; i < locations.size(); i++) {
                 published.add(format.publish(new TableExport(
                         call,
@@ -356,7 +369,8 @@ UUID id = call.env().entropy().nextUuid();
                         request.tables().get(i),
                         handle.table(locations.get(i).prefix(), format.naming()),
                         handle.manifests(),
-                        request.listener()))); }
+                        request.listener())));
+            }
         }
     }
 }

@@ -75,9 +75,11 @@ final class SnapshotExpiry {
         return new ExpiredSnapshots(expired, files, bytes, orphans);
     }
 
-    boolean hasRemovedVersions() { return expired > 0; }
+    boolean hasRemovedVersions() {
+        return expired > 0;
+    }
 
-/** Honors {@code gc.enabled=false}, which other programs set when tables share files. */
+    /** Honors {@code gc.enabled=false}, which other programs set when tables share files. */
     private void requireDeletable(TableMetadata metadata) {
         if (!metadata.propertyAsBoolean(TableProperties.GC_ENABLED, TableProperties.GC_ENABLED_DEFAULT)) {
             throw new TarnException(

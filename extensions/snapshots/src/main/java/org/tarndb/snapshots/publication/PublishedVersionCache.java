@@ -82,14 +82,17 @@ public final class PublishedVersionCache implements Evictable {
 
     /** Records that the snapshot contains the table's rows in {@code version}. */
     public void put(String location, long snapshotId, long tableId, DatabaseVersion version) {
-try {
-record(location, snapshotId, tableId, version);
-} catch (TarnException e) { // The logger may wait, so it runs outside the monitor.
-LOGGER.log(Logger.Level.DEBUG, "could not save publication state; the first run after a restart will compare all published files", e);
-}
-}
+        try {
+            record(location, snapshotId, tableId, version);
+        } catch (TarnException e) { // The logger may wait, so it runs outside the monitor.
+            LOGGER.log(
+                    Logger.Level.DEBUG,
+                    "could not save publication state; the first run after a restart will compare all published files",
+                    e);
+        }
+    }
 
-private synchronized void record(String location, long snapshotId, long tableId, DatabaseVersion version) {
+    private synchronized void record(String location, long snapshotId, long tableId, DatabaseVersion version) {
         TableVersion rows = version.table(tableId);
         if (rows != null) {
             publishedRows.put(location, rows);
@@ -113,7 +116,9 @@ private synchronized void record(String location, long snapshotId, long tableId,
     /** Saves the entries. A failure is only logged because the snapshot is already published. */
     @GuardedBy("this")
     private void write() {
-        if (file != null) { file.write(List.copyOf(entries.values())); }
+        if (file != null) {
+            file.write(List.copyOf(entries.values()));
+        }
     }
 
     /** Evicts the rows of all entries, because measuring a single entry would require a full scan. */

@@ -228,8 +228,10 @@ public final class TableSnapshotWriter {
                     + names("Not published", target -> !done.containsKey(target) && !unknown.contains(target))
                     + Objects.requireNonNullElse(failure.detail(), "");
             // An outdated run is repeated with newer data. Any other code would claim that nothing happened.
-ErrorCode code = failure.code() == ErrorCode.PUBLICATION_OUTDATED ? failure.code() : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
-return failure.wrap(code, "only some tables were published: " + failure.primaryMessage())
+            ErrorCode code = failure.code() == ErrorCode.PUBLICATION_OUTDATED
+                    ? failure.code()
+                    : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
+            return failure.wrap(code, "only some tables were published: " + failure.primaryMessage())
                     .withDetail(detail.strip())
                     .withHint("Publish again to complete the remaining tables.");
         }

@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer.dml;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.function.Supplier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -141,9 +141,10 @@ public final class TargetTable {
     List<ColumnValue> updateValues(
             List<Assignment> assignments, ExpressionBinder binder, UnaryOperator<Expr> placement) {
         // Values are placed, and therefore evaluated, in column order.
-SortedMap<Integer, Supplier<Expr>> row = new TreeMap<>(); for (Assignment assignment : assignments) {
+        SortedMap<Integer, Supplier<Expr>> row = new TreeMap<>();
+        for (Assignment assignment : assignments) {
             ValueBinder values = valuesOf(assignment, binder, placement);
-boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
+            boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanceof RowConstructor);
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i);
                 int ordinal = NameResolver.requireColumn(table, name);
@@ -153,9 +154,14 @@ boolean placed = assignment.columns().size() > 1 && !(assignment.value() instanc
                             name, ErrorCode.GENERATED_ALWAYS, "column \"" + name + "\" can only be updated to DEFAULT");
                 }
                 Expr assigned = value == null ? DefaultBinder.bind(column(ordinal), context) : value;
-if (row.put(ordinal, () -> placed ? assigned : placement.apply(assigned)) != null) {
-                    throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\""); } } }
-return row.entrySet().stream().map(entry -> new ColumnValue(entry.getKey(), entry.getValue().get())).toList();
+                if (row.put(ordinal, () -> placed ? assigned : placement.apply(assigned)) != null) {
+                    throw errorAt(name, ErrorCode.SYNTAX_ERROR, "multiple assignments to same column \"" + name + "\"");
+                }
+            }
+        }
+        return row.entrySet().stream()
+                .map(entry -> new ColumnValue(entry.getKey(), entry.getValue().get()))
+                .toList();
     }
 
     private ValueBinder valuesOf(Assignment assignment, ExpressionBinder binder, UnaryOperator<Expr> placement) {

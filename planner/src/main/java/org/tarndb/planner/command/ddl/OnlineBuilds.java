@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.env.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,6 +10,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -101,38 +101,46 @@ final class OnlineBuilds {
      *
      * <p>Canceling the statement or reaching its timeout also cancels the build. If the build has already completed by
      * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the build continues.
-*
-* @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
-*/
-static void await(IndexBuild build, String statement, SessionControl session) {
-try {
-build.await(session.cancellation(), session.buildListener()::onProgress);
-} catch (TarnException e) {
-if (isStatementCanceled(e)) {
-build.cancel(statement + " was aborted: " + e.primaryMessage());
-awaitRemoval(build, session);
-}
-if (build.status().phase() == BuildPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
-return;
-}
-throw build.isEnded() && build.status().phase() != BuildPhase.DONE && !build.existsIn(session.database().confirmed().catalog()) ? e : build.unknownOutcome(e);
-}
-}
+     *
+     * @throws TarnException OUTCOME_UNKNOWN unless the build is known to have left nothing behind
+     */
+    static void await(IndexBuild build, String statement, SessionControl session) {
+        try {
+            build.await(session.cancellation(), session.buildListener()::onProgress);
+        } catch (TarnException e) {
+            if (isStatementCanceled(e)) {
+                build.cancel(statement + " was aborted: " + e.primaryMessage());
+                awaitRemoval(build, session);
+            }
+            if (build.status().phase() == BuildPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
+                return;
+            }
+            throw build.isEnded()
+                            && build.status().phase() != BuildPhase.DONE
+                            && !build.existsIn(session.database().confirmed().catalog())
+                    ? e
+                    : build.unknownOutcome(e);
+        }
+    }
 
-/** Returns whether an error, or the cause of an unknown outcome, is a cancel request or a timeout. */
-static boolean isStatementCanceled(TarnException error) {
-ErrorCode code = error.code() == ErrorCode.OUTCOME_UNKNOWN && error.getCause() instanceof TarnException cause ? cause.code() : error.code();
-return code == ErrorCode.QUERY_CANCELED || code == ErrorCode.QUERY_TIMEOUT;
-}
+    /** Returns whether an error, or the cause of an unknown outcome, is a cancel request or a timeout. */
+    static boolean isStatementCanceled(TarnException error) {
+        ErrorCode code = error.code() == ErrorCode.OUTCOME_UNKNOWN && error.getCause() instanceof TarnException cause
+                ? cause.code()
+                : error.code();
+        return code == ErrorCode.QUERY_CANCELED || code == ErrorCode.QUERY_TIMEOUT;
+    }
 
-/** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
-private static void awaitRemoval(IndexBuild build, SessionControl session) {
-Clock clock = session.database().env().clock();
-boolean ended;
-do {
-ended = build.awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
-} while (!ended && session.database().limbo().isEmpty() && !session.database().isReplicated());
-}
+    /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
+    private static void awaitRemoval(IndexBuild build, SessionControl session) {
+        Clock clock = session.database().env().clock();
+        boolean ended;
+        do {
+            ended = build.awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
+        } while (!ended
+                && session.database().limbo().isEmpty()
+                && !session.database().isReplicated());
+    }
 
     /**
      * Cancels a build and waits for it to end. Must be called outside a transaction.
@@ -145,7 +153,9 @@ ended = build.awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
         try {
             build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
-            if (!build.isEnded()) { throw build.unknownOutcome(e); }
+            if (!build.isEnded()) {
+                throw build.unknownOutcome(e);
+            }
         }
         return !build.existsIn(session.database().confirmed().catalog());
     }

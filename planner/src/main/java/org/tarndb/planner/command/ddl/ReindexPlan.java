@@ -126,8 +126,6 @@ final class ReindexPlan implements CommandPlan {
         }
     }
 
-    
-
     private static TarnException combine(List<TarnException> failures) {
         TarnException first = failures.get(0);
         TarnException combined = new TarnException(

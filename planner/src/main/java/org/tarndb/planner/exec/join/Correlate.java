@@ -72,7 +72,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
                 // Another copy of this join may have run since the last call.
                 context.bind(plan.correlationId(), leftBatch.row(leftRow));
             }
-            while (!isOutputReady()) { context.cancellation().throwIfCancelled();
+            while (!isOutputReady()) {
+                context.cancellation().throwIfCancelled();
                 if (right == null && !startRow()) {
                     break;
                 }
@@ -82,10 +83,10 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         }
 
         private boolean isOutputReady() {
-return context.isOrderSensitive() ? !output.isEmpty() : output.isFull();
-}
+            return context.isOrderSensitive() ? !output.isEmpty() : output.isFull();
+        }
 
-/** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
+        /** Binds the next left row and opens the right input. Returns false if the left input is exhausted. */
         private boolean startRow() {
             while (leftBatch == null || leftRow >= leftBatch.size()) {
                 leftBatch = left.next();
@@ -103,7 +104,8 @@ return context.isOrderSensitive() ? !output.isEmpty() : output.isFull();
 
         /** Reads matches for the current left row until there are no more or the output batch is ready. */
         private void advance() {
-            while (!isOutputReady()) { if (rightBatch == null || rightRow >= rightBatch.size()) {
+            while (!isOutputReady()) {
+                if (rightBatch == null || rightRow >= rightBatch.size()) {
                     rightBatch = right == null ? null : right.next();
                     rightRow = 0;
                     if (rightBatch == null) {

@@ -33,7 +33,7 @@ final class JoinProbe implements Operator {
     private final int[] pairLeft = new int[Batch.CAPACITY];
     private final int[] pairRight = new int[Batch.CAPACITY];
     private final int maxPairs;
-private int pairs;
+    private int pairs;
 
     private BatchCursor left;
     /** The left rows for the next pass, each with a flag for whether it has matched. Null in the last pass. */
@@ -59,8 +59,8 @@ private int pairs;
         this.context = context;
         CompiledExpr condition = join.condition();
         List<CompiledExpr> conditions = condition == null ? List.of() : List.of(condition);
-this.expressions = new ExpressionMemory(conditions, context);
-this.maxPairs = context.batchRows(conditions);
+        this.expressions = new ExpressionMemory(conditions, context);
+        this.maxPairs = context.batchRows(conditions);
         if (condition != null) {
             Exprs.collectColumns(condition.source(), conditionColumns);
         }

@@ -66,11 +66,15 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
             BatchBuilder builder = new BatchBuilder(types);
             while (nextRow < rows.size() && !builder.isFull()) {
                 List<CompiledExpr> row = rows.get(nextRow);
-boolean alone = context.batchRows(row) == 1;
-if (alone && !builder.isEmpty()) { break; }
-nextRow++;
-builder.add(memory.track(1, () -> evaluate(row)));
-if (alone) { break; }
+                boolean alone = context.batchRows(row) == 1;
+                if (alone && !builder.isEmpty()) {
+                    break;
+                }
+                nextRow++;
+                builder.add(memory.track(1, () -> evaluate(row)));
+                if (alone) {
+                    break;
+                }
             }
             return builder.build();
         }

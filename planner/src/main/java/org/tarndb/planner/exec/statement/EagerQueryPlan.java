@@ -1,11 +1,11 @@
 package org.tarndb.planner.exec.statement;
 
-import org.tarndb.planner.exec.PlanRows;
 import java.util.List;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
@@ -15,12 +15,13 @@ public record EagerQueryPlan(Plan operators, List<ResultColumn> columns, List<Sq
         implements QueryPlan {
     @Override
     public Rows open(ReadView view, StatementContext context) {
-        return ResultBuffer.of(operators, columns, context.execution(view)); }
+        return ResultBuffer.of(operators, columns, context.execution(view));
+    }
 
-/** Starts the query for a cursor, which evaluates only the rows that are fetched. */
-public Rows openLazily(ReadView view, StatementContext context) {
-return new PlanRows(operators, columns, context.execution(view));
-}
+    /** Starts the query for a cursor, which evaluates only the rows that are fetched. */
+    public Rows openLazily(ReadView view, StatementContext context) {
+        return new PlanRows(operators, columns, context.execution(view));
+    }
 
     @Override
     public List<String> explain(Explainer explainer) {

@@ -50,68 +50,87 @@ public record CteScan(SubPlan query) implements Plan {
     }
 
     /** A node that discards the rows of correlated tables whenever the query that declares them starts. */
-public record Scope(Plan input, List<SubPlan> tables) implements Plan {
-@Override
-public List<Plan> inputs() { return List.of(input); }
+    public record Scope(Plan input, List<SubPlan> tables) implements Plan {
+        @Override
+        public List<Plan> inputs() {
+            return List.of(input);
+        }
 
-@Override
-public List<SqlType> outputTypes() { return input.outputTypes(); }
+        @Override
+        public List<SqlType> outputTypes() {
+            return input.outputTypes();
+        }
 
-@Override
-public String describe() { return "CteScope " + tables.stream().map(SubPlan::name).toList(); }
+        @Override
+        public String describe() {
+            return "CteScope " + tables.stream().map(SubPlan::name).toList();
+        }
 
-@Override
-public double estimatedRows() { return input.estimatedRows(); }
+        @Override
+        public double estimatedRows() {
+            return input.estimatedRows();
+        }
 
-@Override
-public Operator createOperator(ExecutionContext context) {
-tables.forEach(table -> spool(table, context).discard());
-return input.open(context);
-}
-}
+        @Override
+        public Operator createOperator(ExecutionContext context) {
+            tables.forEach(table -> spool(table, context).discard());
+            return input.open(context);
+        }
+    }
 
-/** The rows that the query has produced so far. */
-static final class Spool {
-private static final int READERS = 2;
+    /** The rows that the query has produced so far. */
+    static final class Spool {
+        private static final int READERS = 2;
 
-private final Plan query;
-private final ExecutionContext context;
-/** Null unless the query is running. */
-private @Nullable Operator source;
-/** Null until the query starts. */
-private @Nullable RowSpool rows;
+        private final Plan query;
+        private final ExecutionContext context;
+        /** Null unless the query is running. */
+        private @Nullable Operator source;
+        /** Null until the query starts. */
+        private @Nullable RowSpool rows;
 
-Spool(Plan query, ExecutionContext context) {
-this.query = query;
-this.context = context;
-context.onCloseShared(this::discard);
-}
+        Spool(Plan query, ExecutionContext context) {
+            this.query = query;
+            this.context = context;
+            context.onCloseShared(this::discard);
+        }
 
-/** Opens the query unless that has been done. */
-RowSpool start() {
-if (rows == null) {
-source = query.open(context);
-rows = new RowSpool(query.outputTypes(), context.memory(), READERS);
-}
-return rows;
-}
+        /** Opens the query unless that has been done. */
+        RowSpool start() {
+            if (rows == null) {
+                source = query.open(context);
+                rows = new RowSpool(query.outputTypes(), context.memory(), READERS);
+            }
+            return rows;
+        }
 
-@Nullable Batch read(long from) {
-RowSpool stored = start();
-if (from == stored.size() && source != null) {
-Batch batch = source.next();
-if (batch == null) { closeSource(); } else { stored.addAll(batch); }
-}
-return stored.read(from);
-}
+        @Nullable
+        Batch read(long from) {
+            RowSpool stored = start();
+            if (from == stored.size() && source != null) {
+                Batch batch = source.next();
+                if (batch == null) {
+                    closeSource();
+                } else {
+                    stored.addAll(batch);
+                }
+            }
+            return stored.read(from);
+        }
 
-private void closeSource() {
-if (source != null) { source.close(); source = null; }
-}
+        private void closeSource() {
+            if (source != null) {
+                source.close();
+                source = null;
+            }
+        }
 
-private void discard() {
-closeSource();
-if (rows != null) { rows.close(); rows = null; }
-}
+        private void discard() {
+            closeSource();
+            if (rows != null) {
+                rows.close();
+                rows = null;
+            }
+        }
     }
 }

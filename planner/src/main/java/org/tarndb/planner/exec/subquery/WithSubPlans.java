@@ -35,7 +35,9 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        subPlans.stream().filter(SubPlan::isEager).forEach(plan -> CteScan.spool(plan, context).start());
+        subPlans.stream()
+                .filter(SubPlan::isEager)
+                .forEach(plan -> CteScan.spool(plan, context).start());
         Operator rows = input.open(context);
         return Operator.of(rows::next, () -> {
             rows.close();

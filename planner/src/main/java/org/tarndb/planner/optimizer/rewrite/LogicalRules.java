@@ -1,7 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.rel.logical.LogicalProject;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -16,6 +14,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterJoinRule;
@@ -26,6 +25,7 @@ import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
 import org.apache.calcite.rel.rules.ProjectMergeRule;
 import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 
@@ -85,9 +85,11 @@ public final class LogicalRules {
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
     private static @Nullable RelNode applyFirstRule(RelNode rel) {
-if (rel instanceof LogicalFilter filter && filter.getInput() instanceof LogicalProject project && Rels.isVolatile(project)) {
-return pushBelowVolatileColumns(filter, project);
-}
+        if (rel instanceof LogicalFilter filter
+                && filter.getInput() instanceof LogicalProject project
+                && Rels.isVolatile(project)) {
+            return pushBelowVolatileColumns(filter, project);
+        }
         for (RelOptRule rule : RULES) {
             RuleCall call = match(rule.getOperand(), rel);
             if (call != null && rule.matches(call) && isSafe(call)) {
@@ -101,17 +103,21 @@ return pushBelowVolatileColumns(filter, project);
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
-private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, LogicalProject project) {
-List<RexNode> below = new ArrayList<>();
-List<RexNode> above = new ArrayList<>();
-for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-RexNode pushed = RelOptUtil.pushPastProject(conjunct, project);
-if (RexUtil.isDeterministic(pushed)) { below.add(pushed); } else { above.add(conjunct); }
-}
-return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(project, input -> Rels.filter(input, below)), above);
-}
+    private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, LogicalProject project) {
+        List<RexNode> below = new ArrayList<>();
+        List<RexNode> above = new ArrayList<>();
+        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+            RexNode pushed = RelOptUtil.pushPastProject(conjunct, project);
+            if (RexUtil.isDeterministic(pushed)) {
+                below.add(pushed);
+            } else {
+                above.add(conjunct);
+            }
+        }
+        return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(project, input -> Rels.filter(input, below)), above);
+    }
 
-/** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
+    /** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
     private static @Nullable RuleCall match(RelOptRuleOperand pattern, RelNode rel) {
         if (!pattern.matches(rel)) {
             return null;
