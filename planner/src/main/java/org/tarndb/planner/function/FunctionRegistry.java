@@ -216,7 +216,6 @@ public final class FunctionRegistry {
     private static final class Index {
         private final FunctionLibrary library;
 
-        @GuardedBy("this")
         private final AtomicReference<@Nullable Map<String, List<FunctionDefinition>>> byName = new AtomicReference<>();
 
         Index(FunctionLibrary library) {

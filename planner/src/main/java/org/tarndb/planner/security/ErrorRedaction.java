@@ -69,7 +69,7 @@ public final class ErrorRedaction {
         } else if (DATA_ERROR.matcher(state).matches()) {
             showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
         } else if (state.startsWith("23")) {
-            showsDetail = statement instanceof AlterTable || statement instanceof CreateIndex
+            showsDetail = (statement instanceof AlterTable || statement instanceof CreateIndex)
                     ? ownsSubject(error, user)
                     : canReadModifiedTables(user, privileges);
         } else if (REVEALING.matcher(state).matches()) {

@@ -132,7 +132,10 @@ public final class TableSnapshotWriter {
             mayHaveCommitted = true;
             outcome.record(updates, log.commit(claims));
         } catch (RuntimeException e) {
-            if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
+            if (!mayHaveCommitted && Thread.currentThread().isInterrupted() && !(e instanceof TarnException)) {
+throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while publishing", e); // Iceberg wraps it.
+}
+if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
                 throw e;
             }
         } finally {

@@ -19,11 +19,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
-    /**
-     * How long a canceled statement waits for its build to be removed while commits are unconfirmed. The cleanup can
-     * queue behind such a commit indefinitely.
-     */
-    private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    
 
     private OnlineBuilds() {}
 
@@ -110,16 +106,12 @@ final class OnlineBuilds {
         } catch (TarnException e) {
             if (isStatementCanceled(e)) {
                 build.cancel(statement + " was aborted: " + e.primaryMessage());
-                awaitRemoval(build, session);
+                build.awaitRemoval();
             }
             if (build.status().phase() == BuildPhase.DONE && e.code() != ErrorCode.LISTENER_FAILED) {
                 return;
             }
-            throw build.isEnded()
-                            && build.status().phase() != BuildPhase.DONE
-                            && !build.existsIn(session.database().confirmed().catalog())
-                    ? e
-                    : build.unknownOutcome(e);
+            throw build.statementError(e);
         }
     }
 
@@ -131,16 +123,7 @@ final class OnlineBuilds {
         return code == ErrorCode.QUERY_CANCELED || code == ErrorCode.QUERY_TIMEOUT;
     }
 
-    /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
-    private static void awaitRemoval(IndexBuild build, SessionControl session) {
-        Clock clock = session.database().env().clock();
-        boolean ended;
-        do {
-            ended = build.awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
-        } while (!ended
-                && session.database().limbo().isEmpty()
-                && !session.database().isReplicated());
-    }
+    
 
     /**
      * Cancels a build and waits for it to end. Must be called outside a transaction.
@@ -154,7 +137,7 @@ final class OnlineBuilds {
             build.await(session.cancellation(), session.buildListener()::onProgress);
         } catch (TarnException e) {
             if (!build.isEnded()) {
-                throw build.unknownOutcome(e);
+                throw build.statementError(e);
             }
         }
         return !build.existsIn(session.database().confirmed().catalog());
