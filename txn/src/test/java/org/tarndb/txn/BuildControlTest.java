@@ -306,8 +306,10 @@ class BuildControlTest {
             assertNotNull(build, "a build must be visible while it is registering");
             cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "test request"));
             fixture.db.scheduler.runUntilIdle();
+            fixture.db.scheduler.advance(1_000_000_000); // The removal waits for the registration.
+            fixture.db.scheduler.runUntilIdle();
             assertEquals(
-                    ErrorCode.QUERY_CANCELED,
+                    ErrorCode.OUTCOME_UNKNOWN,
                     create.failure(TarnException.class).code());
             if (confirmed) {
                 writer.confirm();
@@ -370,8 +372,10 @@ class BuildControlTest {
             assertTrue(create.isBlocked(), "the registration is retried");
             build.cancel("test request");
             fixture.db.scheduler.runUntilIdle();
+            fixture.db.scheduler.advance(1_000_000_000); // The removal waits for the registration.
+            fixture.db.scheduler.runUntilIdle();
             assertEquals(
-                    ErrorCode.INDEX_BUILD_CANCELED,
+                    ErrorCode.OUTCOME_UNKNOWN,
                     create.failure(TarnException.class).code());
             fixture.db.scheduler.background("tarn-build").release();
             fixture.confirmAll();

@@ -111,23 +111,25 @@ class BuildStatementEventsTest {
         Call<?> other = trigger(event);
         scheduler.runUntilIdle();
         boolean endsStatement = other == null;
-        boolean cancelsBuild = event == Event.CANCEL || event == Event.TIMEOUT;
-        boolean isRegistered = stage == Stage.WAITING_FOR_DUPLICATE || stage == Stage.ACTIVATING;
-        if (cancelsBuild && isRegistered) {
+        
+        boolean buildContinues = event == Event.INTERRUPT && stage != Stage.REGISTERING;
+boolean removalWaits = endsStatement && !buildContinues && stage.hasUndecided();
+ErrorCode expected = buildContinues || removalWaits ? ErrorCode.OUTCOME_UNKNOWN : event.error;
+if (removalWaits) {
             assertTrue(create.isBlocked(), "removing the index must wait for the undecided commit");
             scheduler.advance(SECOND);
             scheduler.runUntilIdle();
         }
         if (endsStatement) {
-            assertEquals(event.error, create.failure(TarnException.class).code(), "the wait must be bounded");
+            assertEquals(expected, create.failure(TarnException.class).code(), "the wait must be bounded");
         }
         decide(confirmed);
-        assertEquals(event.error, create.failure(TarnException.class).code());
+        assertEquals(expected, create.failure(TarnException.class).code());
         if (other != null) {
             other.result();
         }
-        boolean buildContinues = event == Event.INTERRUPT && stage != Stage.REGISTERING;
-        if (buildContinues && stage == Stage.PAUSED) {
+
+if (buildContinues && stage == Stage.PAUSED) {
             client.run("ALTER INDEX i RESUME BUILD");
         }
         if (buildContinues && !stage.hasUndecided()) {

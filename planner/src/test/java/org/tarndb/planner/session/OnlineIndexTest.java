@@ -141,7 +141,7 @@ class OnlineIndexTest {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         other.interrupt();
         other.proceed();
-        assertEquals(ErrorCode.INTERRUPTED, create.failure(TarnException.class).code());
+        assertEquals(ErrorCode.OUTCOME_UNKNOWN, create.failure(TarnException.class).code());
         runBuild();
         assertTrue(requireIndex().isActive());
     }
@@ -152,7 +152,7 @@ class OnlineIndexTest {
         otherClient.session().stop();
         other.proceed();
         assertEquals(
-                ErrorCode.CONNECTION_CLOSED, create.failure(TarnException.class).code());
+                ErrorCode.OUTCOME_UNKNOWN, create.failure(TarnException.class).code());
         runBuild();
         assertTrue(requireIndex().isActive());
     }
@@ -163,7 +163,7 @@ class OnlineIndexTest {
         db.engine().close();
         other.proceed();
         assertEquals(
-                ErrorCode.DATABASE_CLOSED, create.failure(TarnException.class).code());
+                ErrorCode.OUTCOME_UNKNOWN, create.failure(TarnException.class).code());
         runBuild();
         assertTrue(requireIndex().isActive());
     }

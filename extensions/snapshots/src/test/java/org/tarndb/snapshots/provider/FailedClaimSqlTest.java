@@ -139,7 +139,7 @@ class FailedClaimSqlTest {
         Path lock = directory.resolve("rows/lock");
         Files.delete(lock);
         Files.createDirectories(lock.resolve("x"));
-        sql.fails("58030", publishSql("directory"));
+        sql.fails("08007", publishSql("directory"));
         assertEquals(before, files());
     }
 
@@ -149,7 +149,7 @@ class FailedClaimSqlTest {
         change();
         FaultyStores.use(rejecting(Operation.PUT_IF_ABSENT, "u/metadata/v"));
         assertContains(
-                sql.fails("58030", publishSql("object_store")),
+                sql.fails("08007", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ", "
                         + uri("v").substring("faulty-".length()) + ".");
@@ -170,7 +170,7 @@ class FailedClaimSqlTest {
         });
         FaultyStores.use(faults);
         assertContains(
-                sql.fails("58030", publishSql("object_store")),
+                sql.fails("08007", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ".");
     }
 
@@ -203,7 +203,7 @@ class FailedClaimSqlTest {
         });
         FaultyStores.use(faults);
         assertContains(
-                sql.fails("58030", publishSql("object_store")),
+                sql.fails("08007", publishSql("object_store")),
                 "Published: " + uri("t").substring("faulty-".length()) + ", " + uri("v").substring("faulty-".length())
                         + ".",
                 "Not published: " + uri("u").substring("faulty-".length()) + ".");
