@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -111,11 +111,11 @@ class BuildStatementEventsTest {
         Call<?> other = trigger(event);
         scheduler.runUntilIdle();
         boolean endsStatement = other == null;
-        
+
         boolean buildContinues = event == Event.INTERRUPT && stage != Stage.REGISTERING;
-boolean removalWaits = endsStatement && !buildContinues && stage.hasUndecided();
-ErrorCode expected = buildContinues || removalWaits ? ErrorCode.OUTCOME_UNKNOWN : event.error;
-if (removalWaits) {
+        boolean removalWaits = endsStatement && !buildContinues && stage.hasUndecided();
+        ErrorCode expected = buildContinues || removalWaits ? ErrorCode.OUTCOME_UNKNOWN : event.error;
+        if (removalWaits) {
             assertTrue(create.isBlocked(), "removing the index must wait for the undecided commit");
             scheduler.advance(SECOND);
             scheduler.runUntilIdle();
@@ -129,7 +129,7 @@ if (removalWaits) {
             other.result();
         }
 
-if (buildContinues && stage == Stage.PAUSED) {
+        if (buildContinues && stage == Stage.PAUSED) {
             client.run("ALTER INDEX i RESUME BUILD");
         }
         if (buildContinues && !stage.hasUndecided()) {

@@ -141,7 +141,8 @@ class OnlineIndexTest {
         Call<Long> create = other.call(() -> otherClient.run("CREATE INDEX i ON t (v) ONLINE"));
         other.interrupt();
         other.proceed();
-        assertEquals(ErrorCode.OUTCOME_UNKNOWN, create.failure(TarnException.class).code());
+        assertEquals(
+                ErrorCode.OUTCOME_UNKNOWN, create.failure(TarnException.class).code());
         runBuild();
         assertTrue(requireIndex().isActive());
     }

@@ -1,12 +1,12 @@
 package org.tarndb.txn.indexbuild;
 
-import java.util.concurrent.TimeUnit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -34,8 +34,8 @@ import org.tarndb.txn.status.TransactionId;
 
 /** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
 public final class IndexBuild {
-/** Bounds the wait for the cleanup of a build, which can queue behind an unconfirmed commit indefinitely. */
-private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Bounds the wait for the cleanup of a build, which can queue behind an unconfirmed commit indefinitely. */
+    private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final CommitPipeline pipeline;
     private final Waits waits;
@@ -299,19 +299,22 @@ private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
     }
 
     /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
-public void awaitRemoval() {
-boolean removed;
-do {
-removed = awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
-} while (!removed && pipeline.limboSize() == 0 && !pipeline.isReplicated());
-}
+    public void awaitRemoval() {
+        boolean removed;
+        do {
+            removed = awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
+        } while (!removed && pipeline.limboSize() == 0 && !pipeline.isReplicated());
+    }
 
-/** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the build has left nothing. */
-public TarnException statementError(TarnException cause) {
-if (isEnded() && progress.phase() != BuildPhase.DONE && !existsIn(pipeline.tip()) && !existsIn(pipeline.confirmed())) {
-return cause;
-}
-return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
+    /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the build has left nothing. */
+    public TarnException statementError(TarnException cause) {
+        if (isEnded()
+                && progress.phase() != BuildPhase.DONE
+                && !existsIn(pipeline.tip())
+                && !existsIn(pipeline.confirmed())) {
+            return cause;
+        }
+        return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
                 .withHint("Check information_schema.tarn_index_builds.");
     }
 

@@ -164,7 +164,7 @@ public final class IndexBuilds implements AutoCloseable {
      * Starts a build like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
      *
      * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build. The code is
- *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
+     *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public IndexBuild start(TableDef table, IndexSpec spec, Cancellation cancellation) {
         IndexDef index = new IndexDef(
@@ -340,8 +340,8 @@ public final class IndexBuilds implements AutoCloseable {
         } catch (TarnException e) {
             build.cancel(e.primaryMessage());
             launch(build); // The build thread removes the index if the registration is confirmed later.
-build.awaitRemoval();
-throw build.statementError(e);
+            build.awaitRemoval();
+            throw build.statementError(e);
         } finally {
             build.progress().endWait();
         }

@@ -269,10 +269,13 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     return translate(
                             location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
                 } catch (TarnException e) {
-                    if (!expiry.hasRemovedVersions()) { throw e; }
-// Corruption keeps its code, because repeating the statement would not help.
-ErrorCode code = e.code() == ErrorCode.SNAPSHOT_CORRUPTED ? e.code() : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
-throw e.wrap(code, "versions have expired, but some files remain: " + e.primaryMessage());
+                    if (!expiry.hasRemovedVersions()) {
+                        throw e;
+                    }
+                    // Corruption keeps its code, because repeating the statement would not help.
+                    ErrorCode code =
+                            e.code() == ErrorCode.SNAPSHOT_CORRUPTED ? e.code() : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
+                    throw e.wrap(code, "versions have expired, but some files remain: " + e.primaryMessage());
                 }
             }
         });

@@ -133,9 +133,9 @@ public final class TableSnapshotWriter {
             outcome.record(updates, log.commit(claims));
         } catch (RuntimeException e) {
             if (!mayHaveCommitted && Thread.currentThread().isInterrupted() && !(e instanceof TarnException)) {
-throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while publishing", e); // Iceberg wraps it.
-}
-if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
+                throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while publishing", e); // Iceberg wraps it.
+            }
+            if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
                 throw e;
             }
         } finally {

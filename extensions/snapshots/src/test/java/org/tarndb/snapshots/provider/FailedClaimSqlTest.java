@@ -139,7 +139,7 @@ class FailedClaimSqlTest {
         Path lock = directory.resolve("rows/lock");
         Files.delete(lock);
         Files.createDirectories(lock.resolve("x"));
-        sql.fails("08007", publishSql("directory"));
+        sql.fails("58030", publishSql("directory"));
         assertEquals(before, files());
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -19,7 +17,6 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 
 /** Helpers for statements that start, wait for or cancel online index builds. */
 final class OnlineBuilds {
-    
 
     private OnlineBuilds() {}
 
@@ -122,8 +119,6 @@ final class OnlineBuilds {
                 : error.code();
         return code == ErrorCode.QUERY_CANCELED || code == ErrorCode.QUERY_TIMEOUT;
     }
-
-    
 
     /**
      * Cancels a build and waits for it to end. Must be called outside a transaction.
