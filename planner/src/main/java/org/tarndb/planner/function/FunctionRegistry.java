@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
@@ -215,8 +215,7 @@ public final class FunctionRegistry {
     private static final class Index {
         private final FunctionLibrary library;
 
-        @GuardedBy("this")
-        private @Nullable Map<String, List<FunctionDefinition>> byName;
+        private final AtomicReference<@Nullable Map<String, List<FunctionDefinition>>> byName = new AtomicReference<>();
 
         Index(FunctionLibrary library) {
             this.library = library;
@@ -226,11 +225,12 @@ public final class FunctionRegistry {
             return byName().getOrDefault(name, List.of());
         }
 
-        synchronized Map<String, List<FunctionDefinition>> byName() {
-            if (byName == null) {
-                byName = load();
+        /** Loads without a lock, because an application's library may wait. The first result wins. */
+        Map<String, List<FunctionDefinition>> byName() {
+            if (byName.get() == null) {
+                byName.compareAndSet(null, load());
             }
-            return byName;
+            return Objects.requireNonNull(byName.get());
         }
 
         private Map<String, List<FunctionDefinition>> load() {

@@ -112,19 +112,6 @@ final class DefaultNamedStatement implements NamedStatement {
                         cancellation);
     }
 
-    /** Executes the statement. With {@code onDemand}, a locking query locks each row when it is fetched. */
-    Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
-        if (prepared == null || !onDemand || !(prepared.planned().plan() instanceof LockingPlan)) {
-            return execute(arguments, cancellation);
-        }
-        prepared.session().setFetchesOnDemand(true);
-        try {
-            return execute(arguments, cancellation);
-        } finally {
-            prepared.session().setFetchesOnDemand(false);
-        }
-    }
-
     /** Returns the command tag without its row count. */
     String command() {
         if (prepared == null) {

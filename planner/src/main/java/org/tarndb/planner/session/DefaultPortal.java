@@ -11,6 +11,7 @@ import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -104,10 +105,28 @@ final class DefaultPortal implements Portal {
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation, onDemand);
+            Result result = execute(onDemand);
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
+        }
+    }
+
+    private Result execute(boolean onDemand) {
+        DefaultPreparedSql prepared = statement.prepared();
+        // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
+        if (!onDemand
+                || prepared == null
+                || prepared.planned().plan() instanceof CommandPlan
+                || lifetime != Lifetime.UNTIL_TRANSACTION_END
+                || prepared.session().transaction().commitsEachStatement()) {
+            return statement.execute(parameters, cancellation);
+        }
+        prepared.session().setFetchesOnDemand(true);
+        try {
+            return statement.execute(parameters, cancellation);
+        } finally {
+            prepared.session().setFetchesOnDemand(false);
         }
     }
 

@@ -41,6 +41,7 @@ import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -111,9 +112,11 @@ public final class DefaultSession implements Session {
     private boolean readOnlyConnection;
 
     private long maxRows;
-    private boolean fetchesOnDemand;
 
     private @Nullable StatementContext running;
+    /** Whether a cursor is opening a query, whose locks and side effects then occur only for the rows that are fetched. */
+    private boolean fetchesOnDemand;
+
     private boolean closed;
     private volatile boolean clusterConsole;
 
@@ -369,9 +372,7 @@ public final class DefaultSession implements Session {
         Result result = null;
         try {
             running = context;
-            result = prepared.planned().plan() instanceof ExportPlan plan
-                    ? export(prepared, plan, context)
-                    : run(prepared, context);
+            result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
             running = null;
             if (transaction.commitsEachStatement()) {
@@ -417,20 +418,14 @@ public final class DefaultSession implements Session {
                 : engine.database().stores().pin();
     }
 
-    /** Passes the rows of COPY TO to their destination. If that fails, the changes of the source are undone. */
-    private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
-        long[] count = new long[1];
-        Runnable copy = () -> {
-            try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
-                count[0] = plan.export(rows, context);
-            }
-        };
-        if (plan.source() instanceof QueryPlan) {
-            copy.run();
-        } else {
-            new CommandSession(this, prepared, context).atomically(copy);
+    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
+    private static Result export(Result result, StatementPlan plan, StatementContext context) {
+        if (!(plan instanceof ExportPlan export)) {
+            return result;
         }
-        return Result.ofCount(count[0]);
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(export.export(rows, context));
+        }
     }
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
@@ -465,7 +460,10 @@ public final class DefaultSession implements Session {
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(plan.open(view, context));
+        return Result.ofRows(
+                plan instanceof EagerQueryPlan eager && fetchesOnDemand
+                        ? eager.openLazily(view, context)
+                        : plan.open(view, context));
     }
 
     /**
@@ -488,12 +486,11 @@ public final class DefaultSession implements Session {
 
     /** Locks only the rows that the client reads, unless the query also writes. */
     private Rows open(LockingPlan plan, String sql, StatementScope scope, StatementContext context) {
-        boolean lazy = fetchesOnDemand && !transaction.commitsEachStatement();
-        if ((!lazy && maxRows == 0) || plan.writes()) {
+        if ((!fetchesOnDemand && maxRows == 0) || plan.writes()) {
             return plan.open(scope, context);
         }
         Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
-        if (!lazy) {
+        if (!fetchesOnDemand) {
             return materialize(rows, maxRows);
         }
         Transaction current = transaction.current();
@@ -513,11 +510,6 @@ public final class DefaultSession implements Session {
     @Override
     public void setMaxRows(long maxRows) {
         this.maxRows = maxRows;
-    }
-
-    /** Declares whether the caller is a cursor, which may stop reading at any row. */
-    void setFetchesOnDemand(boolean onDemand) {
-        fetchesOnDemand = onDemand;
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
@@ -682,6 +674,10 @@ public final class DefaultSession implements Session {
     @Override
     public void setCopyOutput(@Nullable Writer output) {
         copyOutput = output;
+    }
+
+    void setFetchesOnDemand(boolean onDemand) {
+        fetchesOnDemand = onDemand;
     }
 
     void setBinaryCopy(@Nullable BinaryCopyStream stream) {

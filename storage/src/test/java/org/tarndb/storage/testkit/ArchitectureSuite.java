@@ -12,6 +12,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -69,6 +70,12 @@ public abstract class ArchitectureSuite {
                 .because("the engine must work without the optional modules")
                 .allowEmptyShould(true)
                 .check(classes);
+    }
+
+    /** Calcite's loader is exempt: no other thread can use the cache that it locks until it has finished. */
+    @Test
+    void virtualThreadsDoNotWaitWhilePinned() throws IOException {
+        PinnedWaits.assertNone(root, "CalciteLoader.<clinit>");
     }
 
     @Test

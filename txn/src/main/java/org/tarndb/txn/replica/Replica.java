@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class Replica {
     /** The epochs skipped after losing a majority, which may have used terms that this node never saw. */
     private static final long LOST_EPOCHS = 1000;
 
+    private final ReentrantLock promotionLock = new ReentrantLock();
     private final TransactionContext context;
     private final CommitPipeline pipeline;
     private final ReplicatedJournal journal;
@@ -218,22 +220,27 @@ public final class Replica {
     }
 
     /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
-    public synchronized void promote(long term) {
-        if (pipeline.isLeader()) {
-            return;
-        }
-        try (Pin pin = context.stores.pin()) {
-            context.reseed();
-        }
-        pipeline.underLatch(() -> {
-            LogPosition position = Objects.requireNonNull(position());
-            if (term > spentTerm && term == position.term()) {
-                spentTerm = term;
-                journal.setQueue(new SendQueue(term, csn()));
-                pipeline.promote(position.epoch());
-                TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+    public void promote(long term) {
+        promotionLock.lock();
+        try {
+            if (pipeline.isLeader()) {
+                return;
             }
-        });
+            try (Pin pin = context.stores.pin()) {
+                context.reseed();
+            }
+            pipeline.underLatch(() -> {
+                LogPosition position = Objects.requireNonNull(position());
+                if (term > spentTerm && term == position.term()) {
+                    spentTerm = term;
+                    journal.setQueue(new SendQueue(term, csn()));
+                    pipeline.promote(position.epoch());
+                    TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+                }
+            });
+        } finally {
+            promotionLock.unlock();
+        }
     }
 
     /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */

@@ -132,6 +132,9 @@ public final class TableSnapshotWriter {
             mayHaveCommitted = true;
             outcome.record(updates, log.commit(claims));
         } catch (RuntimeException e) {
+            if (!mayHaveCommitted && Thread.currentThread().isInterrupted() && !(e instanceof TarnException)) {
+                throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while publishing", e); // Iceberg wraps it.
+            }
             if (mayHaveCommitted || !isCausedByExpiry(e, updates)) {
                 throw e;
             }
@@ -228,8 +231,10 @@ public final class TableSnapshotWriter {
                     + names("Not published", target -> !done.containsKey(target) && !unknown.contains(target))
                     + Objects.requireNonNullElse(failure.detail(), "");
             // An outdated run is repeated with newer data. Any other code would claim that nothing happened.
-ErrorCode code = failure.code() == ErrorCode.PUBLICATION_OUTDATED ? failure.code() : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
-return failure.wrap(code, "only some tables were published: " + failure.primaryMessage())
+            ErrorCode code = failure.code() == ErrorCode.PUBLICATION_OUTDATED
+                    ? failure.code()
+                    : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
+            return failure.wrap(code, "only some tables were published: " + failure.primaryMessage())
                     .withDetail(detail.strip())
                     .withHint("Publish again to complete the remaining tables.");
         }
