@@ -74,7 +74,7 @@ a: DELETE FROM hive; COMMIT
 --> b: error 23503
 --> c: error 23503
 
--- A transaction that has added a child can update the parent while a deletion waits.
+-- A transaction that has added a child can update the parent while a deletion waits, and others can add children.
 a: CREATE TABLE hive (id int PRIMARY KEY, bees int); CREATE TABLE bee (hive int REFERENCES hive)
 a: INSERT INTO hive VALUES (6, 0)
 --> a: 1
@@ -82,6 +82,7 @@ a: BEGIN; INSERT INTO bee VALUES (6)
 --> a: 1
 b: DELETE FROM hive
 --> b waits
+c: INSERT INTO bee VALUES (6)
 a: UPDATE hive SET bees = 1; COMMIT
 --> b: error 23503
 

@@ -7,9 +7,9 @@ import org.tarndb.storage.env.Signal;
 /**
  * A queued lock request. Mutable fields are guarded by the entry's stripe.
  *
- * <p>A request that would exclude the writers of a table <em>yields</em> to later requests while one of the holders is
- * old, because that holder may be an idle transaction (rule S2). The age limit grows with the time waited, and with the
- * duration of the transactions that have passed, so that a stream of overlapping writers cannot starve the request.
+ * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while one of
+ * the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the time waited,
+ * and with the duration of the transactions that have passed, so that overlapping transactions cannot starve the request.
  */
 final class LockRequest {
     private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -26,13 +26,16 @@ final class LockRequest {
     private boolean granted;
     private boolean yielding;
     private @Nullable LockOwner oldestBlocker;
-    private long ageLimitNanos = MIN_AGE_LIMIT_NANOS;
+    private long ageLimitNanos;
 
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
         this.entry = entry;
         this.mode = mode;
         this.pendingGrant = new Grant(owner, entry, mode);
+        // As in PostgreSQL, a row lock that is compatible with the holders is at first granted at once.
+        this.yielding = entry.key().kind() == LockKey.Kind.ROW;
+        this.ageLimitNanos = yielding ? 0 : MIN_AGE_LIMIT_NANOS;
     }
 
     LockOwner owner() {
@@ -62,7 +65,8 @@ final class LockRequest {
     }
 
     boolean canYield() {
-        return entry.key().kind() == LockKey.Kind.TABLE && mode.excludesWriters();
+        LockKey.Kind kind = entry.key().kind();
+        return kind == LockKey.Kind.ROW || (kind == LockKey.Kind.TABLE && mode.excludesWriters());
     }
 
     /** Decides whether to yield, from the age of the holders and the time waited. */

@@ -75,7 +75,7 @@ class LockTableModelTest {
                 sessions.add(new Session(new TestOwner(i), scheduler.actor("T" + i)));
             }
             List<LockKey> all = List.of(
-                    LockKey.advisory("1"), LockKey.row(1, new byte[] {1}), LockKey.uniqueKey(1, new byte[] {1}));
+                    LockKey.advisory("1"), LockKey.name(1, "a"), LockKey.uniqueKey(1, new byte[] {1}));
             this.keys = all.subList(0, 1 + random.nextInt(3));
         }
 
