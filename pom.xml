@@ -55,7 +55,6 @@
 
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
-    <re2j.version>1.8</re2j.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -297,11 +296,6 @@
         <groupId>ch.obermuhlner</groupId>
         <artifactId>big-math</artifactId>
         <version>${big-math.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.re2j</groupId>
-        <artifactId>re2j</artifactId>
-        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

@@ -114,3 +114,21 @@ SELECT * FROM regexp_matches('a1b2', '\d');
 SELECT * FROM regexp_split_to_table('a b', ' ');
 --> a
 --> b
+
+-- Each part of a match is as long or as short as it prefers, regardless of the order of alternatives.
+SELECT regexp_match('abcd', '(a|ab)(c|bcd)(d*)'), regexp_match('weeknights', '(wee|week)(knights|nights)');
+--> {ab,c,d}|{week,nights}
+SELECT regexp_match('abc', '(a|ab|abc)*'), regexp_match('aaa', '(a*)+'), regexp_match('aaa', '(a*)*');
+--> {abc}|{""}|{aaa}
+SELECT regexp_match('xabc', 'x*?(abc|ab|a)'), regexp_match('abc01234xyz', '(.*?)(\d+)(.*)');
+--> {a}|{abc,0,""}
+SELECT regexp_match('aaaa', '^(a+?)*$'), regexp_match('aaaaa', '^(a{1,2}){0,3}$'), regexp_match('ab', '((a)|b)*');
+--> {a}|{a}|{b,NULL}
+SELECT regexp_match('b', '(a*)*b'), regexp_match('b', '(a*?)*b'), regexp_match('ab', '(a){0}a*?(b?)');
+--> {""}|{NULL}|{NULL,""}
+SELECT regexp_match('aab1', 'a*[ab]*?(b?1)'), regexp_substr('a bc', '\s(b|bc)c??', 1, 1, '', 1);
+--> {b1}|bc
+SELECT regexp_replace('one, two', '\m', '<', 'g'), regexp_replace('one, two', '\M.?', '>', 'g');
+--> <one, <two|one> two>
+SELECT regexp_replace('café olé' COLLATE pg_c_utf8, '\y', '|', 'g'), 'éa' COLLATE pg_c_utf8 ~ '\ma';
+--> |café| |olé||false

@@ -232,3 +232,30 @@ VALUES (1), (1, 2);
 --> ERROR 42601
 SELECT count, "?column?", int4, "case", "exists", max, "coalesce" FROM (SELECT count(*), 1, '1'::int, CASE WHEN true THEN 1 END, EXISTS (SELECT), (SELECT max(id) FROM d)::text, coalesce(1)) s;
 --> 1|1|1|1|true|3|1
+
+-- A constant key is null only in the select item that GROUP BY refers to.
+CREATE TABLE pair (n INT);
+INSERT INTO pair VALUES (1), (2);
+--> COUNT 2
+SELECT 1 AS k, 1 AS j, '1'::int, count(*), sum(1) OVER () FROM pair GROUP BY ROLLUP (k);
+--> 1|1|1|2|2
+--> NULL|1|1|2|2
+SELECT 1 AS k, 1 AS j FROM pair GROUP BY CUBE (k, j);
+--> 1|1
+--> 1|NULL
+--> NULL|1
+--> NULL|NULL
+SELECT 'x' AS k, 'x'::text AS j FROM pair GROUP BY ROLLUP (1), 1;
+--> x|x
+--> x|x
+SELECT true AS k, count(*) FROM pair GROUP BY ROLLUP (k) HAVING true;
+--> NULL|2
+--> true|2
+SELECT 1 + 1, 1 + 1, (1 + 1) * 2 FROM pair GROUP BY ROLLUP (1 + 1) ORDER BY 1 + 1 DESC;
+--> NULL|2|4
+--> 2|2|4
+SELECT 1 AS k, lag(n, 1) OVER (ORDER BY n), grouping(1), generate_series(1, 1) FROM pair
+    GROUP BY GROUPING SETS ((k), (n));
+--> NULL|NULL|1|1
+--> NULL|1|1|1
+--> 1|2|0|1

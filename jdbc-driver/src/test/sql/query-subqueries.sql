@@ -238,3 +238,21 @@ SELECT * FROM (SELECT id FROM e WHERE pay = 0 FOR UPDATE) s;
 --> 2
 SELECT 1 FOR UPDATE;
 --> 1
+
+-- A correlated aggregate raises no error for a group that no outer row uses.
+CREATE TABLE wanted AS SELECT n % 2 AS k FROM generate_series(1, 300) n;
+--> COUNT 300
+CREATE TABLE measured AS
+    SELECT n % 3 AS k, CASE n % 3 WHEN 2 THEN 2147483647 ELSE 1 END AS v, CASE n % 3 WHEN 2 THEN 1e308 ELSE 1 END::float8 AS f
+    FROM generate_series(1, 300) n;
+--> COUNT 300
+SELECT sum((SELECT sum(v + 1) FROM measured m WHERE m.k = w.k)) FROM wanted w;
+--> 60000
+SELECT sum((SELECT max(v::smallint) FROM measured m WHERE m.k = w.k)) FROM wanted w;
+--> 300
+SELECT sum((SELECT sum(f) FROM measured m WHERE m.k = w.k)) FROM wanted w;
+--> 30000.0
+SELECT sum((SELECT max(sqrt(1 - v)) FROM measured m WHERE m.k = w.k)) FROM wanted w;
+--> 0.0
+SELECT sum(s) FROM wanted w, LATERAL (SELECT sum(1 / (k - 2)) AS s FROM measured m WHERE m.k = w.k) x;
+--> -15000

@@ -2,7 +2,7 @@
 CREATE TABLE aliases (a TINYINT, b DOUBLE, c LONGVARCHAR, d NVARCHAR(3), e CLOB, f BLOB, g LONGVARBINARY, h BINARY(2));
 SELECT string_agg(udt_name, ' ' ORDER BY ordinal_position) FROM information_schema.columns WHERE table_name = 'aliases';
 --> int2 float8 text varchar text bytea bytea bytea
-INSERT INTO aliases (h) VALUES (X'010203');
+INSERT INTO aliases (h) VALUES ('\x010203');
 --> ERROR 22001
 
 -- Unsupported types and values

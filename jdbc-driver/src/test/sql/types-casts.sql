@@ -201,3 +201,21 @@ INSERT INTO wide_child VALUES (4294967297);
 --> ERROR 23503
 DELETE FROM fare;
 --> ERROR 23503
+
+-- OID is unsigned, and NAME is truncated to 63 bytes.
+SELECT (-1)::oid, '-1'::oid, pg_typeof(1::oid), length(repeat('é', 70)::name), pg_typeof('a'::name);
+--> 4294967295|4294967295|oid|31|name
+SELECT 4294967296::oid;
+--> ERROR 22003
+CREATE TABLE identified (o OID, n NAME);
+INSERT INTO identified VALUES (-2, repeat('a', 70)), (5, repeat('é', 40));
+--> COUNT 2
+INSERT INTO identified VALUES (4294967296, 'a');
+--> ERROR 22003
+-- @reopen
+INSERT INTO identified VALUES (-3, repeat('b', 64));
+--> COUNT 1
+SELECT o, length(n) FROM identified;
+--> 4294967293|63
+--> 4294967294|63
+--> 5|31

@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import org.tarndb.storage.type.TypeKind;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -31,7 +32,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JavaValues;
 import org.tarndb.jdbc.convert.JdbcTypes;
-import org.tarndb.jdbc.convert.LegacyDates;
 import org.tarndb.jdbc.convert.SqlValue;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Parameters;
@@ -362,7 +362,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setDate(int index, @Nullable Date value, @Nullable Calendar calendar) throws SQLException {
-        setNullable(index, SqlType.DATE, value == null ? null : LegacyDates.toLocalDate(value, calendar));
+        setLegacy(index, TypeKind.DATE, value, calendar);
     }
 
     @Override
@@ -372,11 +372,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setTime(int index, @Nullable Time value, @Nullable Calendar calendar) throws SQLException {
-        if (value == null) {
-            set(index, SqlType.TIME, null);
-        } else {
-            set(index, JavaValues.of(LegacyDates.toLocalTime(value, calendar)));
-        }
+        setLegacy(index, TypeKind.TIME, value, calendar);
     }
 
     @Override
@@ -386,20 +382,23 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setTimestamp(int index, @Nullable Timestamp value, @Nullable Calendar calendar) throws SQLException {
+        setLegacy(index, TypeKind.TIMESTAMP, value, calendar);
+    }
+
+    private void setLegacy(int index, TypeKind kind, java.util.@Nullable Date value, @Nullable Calendar calendar)
+            throws SQLException {
         if (value == null) {
-            set(index, SqlType.TIMESTAMP, null);
-        } else if (prepared.parameterTypes().get(inputIndex(index)).dependsOnZone()) {
-            // A Timestamp is an instant, which must not shift with the calendar or the session time zone.
-            set(index, JavaValues.of(LegacyDates.toOffsetDateTime(value)));
+            set(index, SqlType.of(kind), null);
         } else {
-            set(index, JavaValues.of(LegacyDates.toLocalDateTime(value, calendar)));
+            SqlType expected = prepared.parameterTypes().get(inputIndex(index));
+            set(index, JavaValues.ofLegacy(value, calendar, kind, expected.kind()));
         }
     }
 
     @Override
     public void setObject(int index, @Nullable Object value) throws SQLException {
-        if (value instanceof Timestamp timestamp) {
-            setTimestamp(index, timestamp);
+        if (value instanceof java.util.Date date) {
+            setLegacy(index, JavaValues.kindOf(date), date, null);
         } else {
             set(index, JavaValues.of(value));
         }
@@ -407,12 +406,17 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setObject(int index, @Nullable Object value, int sqlType) throws SQLException {
-        set(index, JavaValues.convert(value, sqlType, JavaValues.NO_SCALE));
+        setObject(index, value, sqlType, JavaValues.NO_SCALE);
     }
 
     @Override
     public void setObject(int index, @Nullable Object value, int sqlType, int scaleOrLength) throws SQLException {
-        set(index, JavaValues.convert(value, sqlType, scaleOrLength));
+        TypeKind kind = JdbcTypes.fromTypeCode(sqlType).kind();
+        if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
+            setLegacy(index, kind, date, null);
+        } else {
+            set(index, JavaValues.convert(value, sqlType, scaleOrLength));
+        }
     }
 
     @Override

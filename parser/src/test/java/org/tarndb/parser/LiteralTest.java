@@ -45,14 +45,6 @@ class LiteralTest {
                 "a\nb -- c", literal("'a\nb -- c'", Literal.StringLiteral.class).value());
     }
 
-    @Test
-    void parsesHexString() {
-        Literal.BinaryLiteral bytes = literal("x'00 fF7f'", Literal.BinaryLiteral.class);
-        assertArrayEquals(new byte[] {0, -1, 127}, bytes.value());
-        assertNotSame(bytes.value(), bytes.value());
-        assertEquals(bytes, new Literal.BinaryLiteral(new byte[] {0, -1, 127}, bytes.position()));
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '#', commentCharacter = '%', quoteCharacter = '`', textBlock = """
             1.5e3                              # 1500E0

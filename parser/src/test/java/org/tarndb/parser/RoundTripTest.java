@@ -57,7 +57,7 @@ class RoundTripTest {
                 "select a,b c from t where(a=1)and((b))  | SELECT a, b AS c FROM t WHERE a = 1 AND b",
                 "SELECT a AS \"b\" FROM \"t\"            | SELECT a AS \"b\" FROM \"t\"",
                 "SELECT ((a + b)) * c, a + (b * c)       | SELECT (a + b) * c, a + b * c",
-                "SELECT a::int, 1.50, 'it''s', x'ff'     | SELECT CAST(a AS INTEGER), 1.50, 'it''s', X'FF'",
+                "SELECT a::int, 1.50, 'it''s'            | SELECT CAST(a AS INTEGER), 1.50, 'it''s'",
                 "SELECT - - a                            | SELECT - -a",
                 "SELECT 1 FROM a, b left outer join c using(d) | SELECT 1 FROM a, b LEFT JOIN c USING (d)",
                 "SELECT 1 OFFSET 2 ROWS FETCH NEXT 3 ROWS ONLY | SELECT 1 LIMIT 3 OFFSET 2",

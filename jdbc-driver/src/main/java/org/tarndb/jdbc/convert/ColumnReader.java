@@ -79,7 +79,7 @@ public final class ColumnReader {
                 Map.entry(LocalTime.class, ColumnReader::readTime),
                 Map.entry(OffsetTime.class, ColumnReader::readOffsetTime),
                 Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
-                Map.entry(OffsetDateTime.class, ColumnReader::readOffsetDateTime),
+                Map.entry(OffsetDateTime.class, (reader, rows, column) -> reader.kind == TypeKind.TIMESTAMP ? reader.readOffsetDateTime(rows, column, ZoneOffset.UTC) : reader.readOffsetDateTime(rows, column)),
                 Map.entry(
                         ZonedDateTime.class,
                         (reader, rows, column) ->
@@ -91,7 +91,7 @@ public final class ColumnReader {
                 Map.entry(Date.class, (reader, rows, column) -> reader.readSqlDate(rows, column, null)),
                 Map.entry(Time.class, (reader, rows, column) -> reader.readSqlTime(rows, column, null)),
                 Map.entry(Timestamp.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
-                Map.entry(java.util.Date.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
+                Map.entry(java.util.Date.class, (reader, rows, column) -> new java.util.Date(reader.readSqlTimestamp(rows, column, null).getTime())),
                 Map.entry(Calendar.class, ColumnReader::readCalendar),
                 Map.entry(Clob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
                 Map.entry(NClob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
@@ -276,12 +276,7 @@ public final class ColumnReader {
     public OffsetDateTime readOffsetDateTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
             case TIMESTAMP_WITH_TIME_ZONE ->
-                orInfinite(
-                        rows,
-                        column,
-                        micros -> DateTimes.toInstant(micros).atOffset(ZoneOffset.UTC),
-                        OffsetDateTime.MIN,
-                        OffsetDateTime.MAX);
+readOffsetDateTime(rows, column, ZoneOffset.UTC);
             case DATE ->
                 readDate(rows, column).atStartOfDay(ZoneId.systemDefault()).toOffsetDateTime();
             case TIMESTAMP ->
@@ -361,26 +356,41 @@ public final class ColumnReader {
         return targetClass.cast(value);
     }
 
-    // The java.sql date classes. TIMESTAMP WITH TIME ZONE preserves its instant; other types preserve their fields.
+    // The java.sql date classes. A TIMESTAMP WITH TIME ZONE has the fields and the offset of the session time zone.
 
     public Date readSqlDate(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
-        LocalDate date = kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                ? LegacyDates.toLocalDate(readSqlTimestamp(rows, column, calendar), calendar)
-                : readDate(rows, column);
-        return LegacyDates.toDate(date, calendar);
+        return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+                ? LegacyDates.truncate(readSqlTimestamp(rows, column, calendar), calendar)
+                : LegacyDates.toDate(readDate(rows, column), calendar);
     }
 
     public Time readSqlTime(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
-        LocalTime time = kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                ? LegacyDates.toLocalTime(readSqlTimestamp(rows, column, calendar), calendar)
-                : readTime(rows, column);
-        return LegacyDates.toTime(time, calendar);
+        return switch (kind) {
+            case TIMESTAMP_WITH_TIME_ZONE -> LegacyDates.toTime(readInSessionZone(rows, column));
+            case TIMESTAMP ->
+                LegacyDates.toTime(
+                        LegacyDates.toLocalTime(readSqlTimestamp(rows, column, calendar), calendar), calendar);
+            default -> LegacyDates.toTime(readTime(rows, column), calendar);
+        };
     }
 
     public Timestamp readSqlTimestamp(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
         return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                ? LegacyDates.toTimestamp(readOffsetDateTime(rows, column))
+                ? LegacyDates.toTimestamp(readInSessionZone(rows, column))
                 : LegacyDates.toTimestamp(readTimestamp(rows, column), calendar);
+    }
+
+    private OffsetDateTime readInSessionZone(Rows rows, int column) {
+        return readOffsetDateTime(rows, column, zone());
+    }
+
+    private OffsetDateTime readOffsetDateTime(Rows rows, int column, ZoneId zone) {
+        return orInfinite(
+                rows,
+                column,
+                micros -> OffsetDateTime.ofInstant(DateTimes.toInstant(micros), zone),
+                OffsetDateTime.MIN,
+                OffsetDateTime.MAX);
     }
 
     @FunctionalInterface

@@ -3,6 +3,7 @@ package org.tarndb.jdbc.convert;
 import static java.lang.reflect.Array.get;
 import static java.lang.reflect.Array.getLength;
 
+import java.time.temporal.ChronoUnit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -131,7 +132,10 @@ public final class JavaValues {
             return ofTime(time);
         }
         if (value instanceof OffsetTime time) {
-            return ofTime(time.withOffsetSameInstant(ZoneOffset.UTC).toLocalTime());
+            if (!time.getOffset().equals(ZoneOffset.UTC)) {
+                throw SqlErrors.notSupported("an OffsetTime that is not in UTC");
+            }
+            return ofTime(time.toLocalTime());
         }
         if (value instanceof LocalDateTime dateTime) {
             return ofTimestamp(dateTime);
@@ -143,7 +147,7 @@ public final class JavaValues {
             return ofOffset(dateTime.toOffsetDateTime());
         }
         if (value instanceof Instant dateTime) {
-            return new SqlValue(SqlType.TIMESTAMP_TZ, DateTimes.toMicros(dateTime));
+            return new SqlValue(SqlType.TIMESTAMP_TZ, toMicros(dateTime));
         }
         if (value instanceof Period period) {
             return ofPeriod(period);
@@ -151,25 +155,49 @@ public final class JavaValues {
         if (value instanceof Duration duration) {
             return ofDuration(duration);
         }
-        return value instanceof java.util.Date || value instanceof Calendar ? ofLegacy(value) : null;
+        if (value instanceof Calendar calendar) {
+            return ofLegacy(calendar.getTime(), calendar, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.UNKNOWN);
+        }
+        return value instanceof java.util.Date date ? ofLegacy(date, null, kindOf(date), TypeKind.UNKNOWN) : null;
     }
 
-    private static SqlValue ofLegacy(Object value) {
-        if (value instanceof java.sql.Date date) {
-            return ofDate(LegacyDates.toLocalDate(date, null));
+    /**
+     * Converts an instance of the older date classes. As with PostgreSQL's driver, its type gives way to the date or time
+     * type that the statement expects.
+     *
+     * @param declared the type that the setter stands for: DATE, TIME, TIMESTAMP or TIMESTAMP WITH TIME ZONE
+     */
+    public static SqlValue ofLegacy(java.util.Date value, @Nullable Calendar calendar, TypeKind declared, TypeKind expected)
+            throws SQLException {
+        boolean adapts = declared == TypeKind.TIMESTAMP
+                ? expected.isDateTime() || expected == TypeKind.TIME
+                : declared == TypeKind.DATE && expected.isDateTime();
+        java.util.Date date = declared == TypeKind.DATE ? LegacyDates.truncate(value, calendar) : value;
+        if (date instanceof Timestamp exact) {
+            date = declared == TypeKind.TIME ? new Time(exact.getTime()) : round(exact);
         }
-        if (value instanceof Time time) {
-            return ofTime(LegacyDates.toLocalTime(time, null));
+        try {
+            return switch (adapts ? expected : declared) {
+                case DATE -> ofDate(LegacyDates.toLocalDate(date, calendar));
+                case TIME -> ofTime(LegacyDates.toLocalTime(date, calendar));
+                case TIMESTAMP -> ofTimestamp(LegacyDates.toLocalDateTime(date, calendar));
+                default -> ofOffset(LegacyDates.toOffsetDateTime(date, calendar));
+            };
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
         }
-        if (value instanceof Timestamp dateTime) {
-            return ofTimestamp(LegacyDates.toLocalDateTime(dateTime, null));
-        }
-        if (value instanceof Calendar calendar) {
-            return ofOffset(calendar.toInstant()
-                    .atZone(calendar.getTimeZone().toZoneId())
-                    .toOffsetDateTime());
-        }
-        return ofTimestamp(LegacyDates.toLocalDateTime((java.util.Date) value, null));
+    }
+
+    /** Returns the type that the class of a value stands for. */
+    public static TypeKind kindOf(java.util.Date value) {
+        return value instanceof java.sql.Date ? TypeKind.DATE : value instanceof Time ? TypeKind.TIME : TypeKind.TIMESTAMP;
+    }
+
+    /** Rounds to microseconds, which may change the date. */
+    private static Timestamp round(Timestamp value) {
+        return value.getNanos() % NANOS_PER_MICRO == 0
+                ? value
+                : Timestamp.from(value.toInstant().plusNanos(NANOS_PER_MICRO / 2).truncatedTo(ChronoUnit.MICROS));
     }
 
     private static SqlValue ofDate(LocalDate date) {
@@ -181,18 +209,23 @@ public final class JavaValues {
     }
 
     private static SqlValue ofTime(LocalTime time) {
-        return new SqlValue(SqlType.TIME, time.toNanoOfDay() / NANOS_PER_MICRO);
+        return new SqlValue(SqlType.TIME, (time.toNanoOfDay() + NANOS_PER_MICRO / 2) / NANOS_PER_MICRO);
     }
 
     /**
-     * Converts a date and time, truncating to microseconds. {@link LocalDate#MIN} and {@link LocalDate#MAX} map to
+     * Converts a date and time, rounding to microseconds. {@link LocalDate#MIN} and {@link LocalDate#MAX} map to
      * negative and positive infinity.
      */
     private static long toMicros(LocalDateTime dateTime, ZoneOffset offset) {
         if (LegacyDates.isInfinite(dateTime.toLocalDate())) {
             return dateTime.getYear() < 0 ? DateTimes.NEGATIVE_INFINITY : DateTimes.INFINITY;
         }
-        return DateTimes.toMicros(dateTime.toInstant(offset));
+        return toMicros(dateTime.toInstant(offset));
+    }
+
+    private static long toMicros(Instant instant) {
+        long carry = instant.getNano() % NANOS_PER_MICRO / (NANOS_PER_MICRO / 2);
+        return DateTimes.checkMicros(DateTimes.toMicros(instant) + carry);
     }
 
     private static SqlValue ofTimestamp(LocalDateTime dateTime) {
@@ -270,11 +303,7 @@ public final class JavaValues {
     static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone) throws SQLException {
         List<@Nullable Object> elements = new ArrayList<>();
         for (int i = 0; i < getLength(array); i++) {
-            Object object = get(array, i);
-            SqlValue element = infer(
-                    type.dependsOnZone() && object instanceof Timestamp timestamp
-                            ? LegacyDates.toOffsetDateTime(timestamp)
-                            : object);
+            SqlValue element = infer(get(array, i));
             if (element.type().kind() == TypeKind.ARRAY) {
                 throw SqlErrors.notSupported("a multidimensional array");
             }

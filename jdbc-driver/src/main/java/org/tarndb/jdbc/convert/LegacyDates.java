@@ -1,5 +1,10 @@
 package org.tarndb.jdbc.convert;
 
+import java.time.DateTimeException;
+import java.util.SimpleTimeZone;
+import java.util.TimeZone;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import java.sql.Date;
 import java.sql.Time;
 import java.sql.Timestamp;
@@ -15,12 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Conversions between {@code java.time} and the older date classes of {@code java.sql}.
  *
- * <p>The older classes store an instant, whose fields (year to second) depend on a calendar. A null calendar means the
- * JVM's default. These conversions preserve the fields, even for Julian dates. The exception is a local time that the
- * calendar's time zone skips, which moves forward.
+ * <p>The older classes store an instant, whose fields (year to second) follow the Julian calendar before 1582. Like
+ * PostgreSQL's driver, these conversions preserve the fields and the offset rather than the instant, and use only the time
+ * zone of a {@link Calendar}. A null calendar means the JVM's zone. A local time that the zone skips moves forward.
  */
-public final class LegacyDates {
+final class LegacyDates {
     private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int MILLIS_PER_SECOND = 1000;
 
     // The values with which PostgreSQL's driver represents 'infinity' and '-infinity'.
     private static final long INFINITY_MILLIS = 9_223_372_036_825_200_000L;
@@ -32,44 +38,64 @@ public final class LegacyDates {
         return date.equals(LocalDate.MAX) || date.equals(LocalDate.MIN);
     }
 
+    private static boolean isInfinite(java.util.Date date) {
+        return date.getTime() == INFINITY_MILLIS || date.getTime() == NEGATIVE_INFINITY_MILLIS;
+    }
+
     static Timestamp toTimestamp(OffsetDateTime dateTime) {
-        return isInfinite(dateTime.toLocalDate())
-                ? toTimestamp(dateTime.toLocalDateTime(), null)
-                : Timestamp.from(dateTime.toInstant());
+        return toTimestamp(dateTime.toLocalDateTime(), calendarOf(dateTime.getOffset()));
     }
 
-    /** Returns the instant of a timestamp, in UTC. */
-    public static OffsetDateTime toOffsetDateTime(Timestamp timestamp) {
-        LocalDate date = toLocalDate(timestamp, null);
-        return isInfinite(date)
-                ? date.atStartOfDay().atOffset(ZoneOffset.UTC)
-                : timestamp.toInstant().atOffset(ZoneOffset.UTC);
+    /** Returns the time of day on 1970-01-01 at the same offset. */
+    static Time toTime(OffsetDateTime dateTime) {
+        return toTime(dateTime.toLocalTime(), calendarOf(dateTime.getOffset()));
     }
 
-    public static Date toDate(LocalDate date, @Nullable Calendar calendar) {
+    private static Calendar calendarOf(ZoneOffset offset) {
+        return new GregorianCalendar(new SimpleTimeZone(offset.getTotalSeconds() * MILLIS_PER_SECOND, offset.getId()));
+    }
+
+    static OffsetDateTime toOffsetDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
+        int offsetMillis = zoneOf(calendar).getOffset(dateTime.getTime());
+        return toLocalDateTime(dateTime, calendar).atOffset(ZoneOffset.ofTotalSeconds(offsetMillis / MILLIS_PER_SECOND));
+    }
+
+    /** Returns the start of the day. */
+    static Date truncate(java.util.Date dateTime, @Nullable Calendar calendar) {
+        if (isInfinite(dateTime)) {
+            return new Date(dateTime.getTime());
+        }
+        Calendar fields = calendarAt(dateTime.getTime(), calendar);
+        for (int field : new int[] {Calendar.HOUR_OF_DAY, Calendar.MINUTE, Calendar.SECOND, Calendar.MILLISECOND}) {
+            fields.set(field, 0);
+        }
+        return new Date(fields.getTimeInMillis());
+    }
+
+    static Date toDate(LocalDate date, @Nullable Calendar calendar) {
         return new Date(epochMillis(date, LocalTime.MIDNIGHT, calendar));
     }
 
     /** Converts a time, truncating to milliseconds. */
-    public static Time toTime(LocalTime time, @Nullable Calendar calendar) {
+    static Time toTime(LocalTime time, @Nullable Calendar calendar) {
         return new Time(epochMillis(LocalDate.EPOCH, time, calendar) + time.getNano() / NANOS_PER_MILLI);
     }
 
-    public static Timestamp toTimestamp(LocalDateTime dateTime, @Nullable Calendar calendar) {
+    static Timestamp toTimestamp(LocalDateTime dateTime, @Nullable Calendar calendar) {
         Timestamp timestamp = new Timestamp(epochMillis(dateTime.toLocalDate(), dateTime.toLocalTime(), calendar));
         timestamp.setNanos(isInfinite(dateTime.toLocalDate()) ? 0 : dateTime.getNano());
         return timestamp;
     }
 
-    public static LocalDate toLocalDate(java.util.Date date, @Nullable Calendar calendar) {
-        if (date.getTime() == INFINITY_MILLIS || date.getTime() == NEGATIVE_INFINITY_MILLIS) {
+    static LocalDate toLocalDate(java.util.Date date, @Nullable Calendar calendar) {
+        if (isInfinite(date)) {
             return date.getTime() < 0 ? LocalDate.MIN : LocalDate.MAX;
         }
         return dateOf(calendarAt(date.getTime(), calendar));
     }
 
     /** Returns the time of day, including fractional seconds. */
-    public static LocalTime toLocalTime(java.util.Date time, @Nullable Calendar calendar) {
+    static LocalTime toLocalTime(java.util.Date time, @Nullable Calendar calendar) {
         Calendar fields = calendarAt(time.getTime(), calendar);
         int nanos = time instanceof Timestamp exact
                 ? exact.getNanos()
@@ -77,7 +103,7 @@ public final class LegacyDates {
         return timeOf(fields, nanos);
     }
 
-    public static LocalDateTime toLocalDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
+    static LocalDateTime toLocalDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
         return LocalDateTime.of(toLocalDate(dateTime, calendar), toLocalTime(dateTime, calendar));
     }
 
@@ -86,7 +112,7 @@ public final class LegacyDates {
         if (isInfinite(date)) {
             return date.getYear() < 0 ? NEGATIVE_INFINITY_MILLIS : INFINITY_MILLIS;
         }
-        Calendar fields = copy(calendar);
+        Calendar fields = new GregorianCalendar(zoneOf(calendar));
         fields.clear();
         boolean beforeChrist = date.getYear() <= 0;
         fields.set(Calendar.ERA, beforeChrist ? GregorianCalendar.BC : GregorianCalendar.AD);
@@ -103,8 +129,15 @@ public final class LegacyDates {
     private static LocalDate dateOf(Calendar fields) {
         int year = fields.get(Calendar.YEAR);
         boolean beforeChrist = fields.get(Calendar.ERA) == GregorianCalendar.BC;
-        return LocalDate.of(
-                beforeChrist ? 1 - year : year, fields.get(Calendar.MONTH) + 1, fields.get(Calendar.DAY_OF_MONTH));
+        try {
+            return LocalDate.of(
+                    beforeChrist ? 1 - year : year, fields.get(Calendar.MONTH) + 1, fields.get(Calendar.DAY_OF_MONTH));
+        } catch (DateTimeException e) {
+            throw new TarnException(
+                    ErrorCode.DATETIME_OVERFLOW,
+                    "date field value out of range: " + year + " is a leap year only in the Julian calendar",
+                    e);
+        }
     }
 
     private static LocalTime timeOf(Calendar fields, int nanos) {
@@ -113,13 +146,12 @@ public final class LegacyDates {
     }
 
     private static Calendar calendarAt(long epochMillis, @Nullable Calendar calendar) {
-        Calendar fields = copy(calendar);
+        Calendar fields = new GregorianCalendar(zoneOf(calendar));
         fields.setTimeInMillis(epochMillis);
         return fields;
     }
 
-    /** Copies the calendar, because the caller may share it between threads and does not expect it to change. */
-    private static Calendar copy(@Nullable Calendar calendar) {
-        return calendar == null ? new GregorianCalendar() : (Calendar) calendar.clone();
+    private static TimeZone zoneOf(@Nullable Calendar calendar) {
+        return calendar == null ? TimeZone.getDefault() : calendar.getTimeZone();
     }
 }

@@ -552,7 +552,7 @@ public final class MetadataRows {
             case TIME -> "TIME '";
             case TIMESTAMP -> "TIMESTAMP '";
             case TIMESTAMP_WITH_TIME_ZONE -> "TIMESTAMPTZ '";
-            case BYTEA -> "X'";
+            case BYTEA -> "'\\x";
             case INTERVAL -> "INTERVAL '";
             default -> "'";
         };

@@ -41,11 +41,10 @@ final class LiteralBuilder {
             case TarnLexer.FALSE_ -> new Literal.BooleanLiteral(false, position);
             case TarnLexer.EXACT_NUMBER -> number(first.getText(), position);
             case TarnLexer.STRING -> new Literal.StringLiteral(unquote(first), position);
-            case TarnLexer.HEX_STRING -> new Literal.BinaryLiteral(bytes(first), position);
             case TarnLexer.NATIONAL_STRING ->
                 new Cast(
                         new Literal.StringLiteral(unquote(first), position), TypeName.of("bpchar", position), position);
-            case TarnLexer.BIT_STRING -> throw source.unsupported(context, "type bit");
+            case TarnLexer.BIT_STRING, TarnLexer.HEX_STRING -> throw source.unsupported(context, "type bit");
             default -> throw new IllegalStateException("unexpected literal token: " + first);
         };
     }
@@ -78,17 +77,6 @@ final class LiteralBuilder {
 
     private static ParseException overflow(Position position) {
         return ParseException.of("22003", position, "value overflows numeric format");
-    }
-
-    private byte[] bytes(Token token) {
-        String text = token.getText();
-        String digits = text.substring(2, text.length() - 1).replace(" ", "");
-        try {
-            return HexFormat.of().parseHex(digits);
-        } catch (IllegalArgumentException e) {
-            throw source.error(
-                    token, "invalid binary string " + text, "Use an even number of hexadecimal digits, as in X'0AFF'.");
-        }
     }
 
     static String unquote(TerminalNode node) {

@@ -173,10 +173,19 @@ final class TypeBuilder {
         if (context == null) {
             return;
         }
-        String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
-                .toString();
+        String name = collationName(context);
         if (!COLLATIONS.contains(name)) {
             throw source.unsupported(context, "collation \"" + name + "\"");
         }
+    }
+
+    /** Returns whether a collation converts the case of ASCII letters only. */
+    boolean hasAsciiCase(CollationContext context) {
+        return Set.of("C", "POSIX", "ucs_basic").contains(collationName(context));
+    }
+
+    private String collationName(CollationContext context) {
+        return NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
+                .toString();
     }
 }

@@ -391,10 +391,6 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         if (literal instanceof Literal.StringLiteral string) {
             return out.stringLiteral(string.value());
         }
-        if (literal instanceof Literal.BinaryLiteral binary) {
-            return out.add("X").string(HexFormat.of().withUpperCase().formatHex(binary.value()));
-        }
-
         return out.add("NULL");
     }
 }

@@ -109,7 +109,7 @@ final class SqlBuffer {
     }
 
     SqlBuffer expression(Expression expression) {
-        return (expression instanceof FunctionCall call ? rewriter.call(call) : expression).accept(expressions);
+        return rewriter.expression(expression).accept(expressions);
     }
 
     /** Appends an expression, in parentheses if its precedence is lower than {@code precedence}. */

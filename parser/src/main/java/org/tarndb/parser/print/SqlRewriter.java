@@ -2,7 +2,7 @@ package org.tarndb.parser.print;
 
 import java.util.List;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.type.TypeName;
@@ -26,8 +26,9 @@ public interface SqlRewriter {
         return type;
     }
 
-    default FunctionCall call(FunctionCall call) {
-        return call;
+    /** Returns the expression to print. It must have the same precedence. */
+    default Expression expression(Expression expression) {
+        return expression;
     }
 
     default List<SelectItem> selectItem(SelectItem item) {

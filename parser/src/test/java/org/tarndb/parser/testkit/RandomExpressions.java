@@ -113,7 +113,6 @@ public final class RandomExpressions {
                         List.of("", "a", "it's", "--", "\"", "\n").get(random.nextInt(6)), POS);
             case 3 -> new Literal.BooleanLiteral(flag(), POS);
             case 4 -> new Literal.NullLiteral(POS);
-            case 5 -> new Literal.BinaryLiteral(new byte[] {(byte) random.nextInt(), 0}, POS);
             default ->
                 new ColumnReference(
                         flag() ? QualifiedName.of(name()) : new QualifiedName(List.of(name(), name()), POS), POS);

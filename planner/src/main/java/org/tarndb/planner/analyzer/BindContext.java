@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -48,6 +50,7 @@ public final class BindContext {
     private final PrivilegeCollector privileges;
     private NameResolver names;
     private References references = new References();
+    private @Nullable EvaluationContext statement;
     private int depth;
     private int sideEffects;
     private boolean locksRows;
@@ -141,6 +144,21 @@ public final class BindContext {
         }
     }
 
+    /** Sets the execution that causes the statement to be planned. */
+    public void setStatement(EvaluationContext statement) {
+        this.statement = statement;
+    }
+
+    /** Analyzes SQL with the values that its literals have during planning. See {@link Coercer#fixLiterals}. */
+    public <T extends @Nullable Object> T withFixedLiterals(Supplier<T> analysis) {
+        coercer.fixLiterals(statement);
+        try {
+            return analysis.get();
+        } finally {
+            coercer.fixLiterals(null);
+        }
+    }
+
     /** Starts a nested construct, which {@link #exit} ends. Checks the nesting depth and polls for cancellation. */
     public void enter() {
         cancellation.throwIfCancelled();
@@ -185,6 +203,11 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
+        if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
+            for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
+                Coercer.requireSameFields(arguments.get(i).type(), call.argumentTypes().get(i));
+            }
+        }
         stateful |= STATEFUL_FUNCTIONS.contains(name) || name.contains("_advisory_");
         sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
         return call;

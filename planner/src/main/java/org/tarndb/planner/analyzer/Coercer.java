@@ -2,6 +2,10 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.type.TimeZones;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -32,7 +36,8 @@ public final class Coercer {
 
     private final ParameterTypes parameters;
     private final IdentityHashMap<Object, SqlType> enumLiterals = new IdentityHashMap<>(0);
-    private final IdentityHashMap<Object, SqlType> localTimeLiterals = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
+    private @Nullable EvaluationContext definingStatement;
 
     Coercer(ParameterTypes parameters) {
         this.parameters = parameters;
@@ -57,7 +62,10 @@ public final class Coercer {
         if (isUnknown(expr) && expr instanceof Literal literal) {
             return parse(literal.value(), type);
         }
-        return NormalForm.foldCast(new CastExpr(expr, type));
+        Expr relative = expr instanceof Literal literal && literal.value() instanceof String text
+                ? relativeTime(text, type)
+                : null;
+        return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
     }
 
     public List<Expr> coerce(List<Expr> exprs, List<SqlType> types) {
@@ -66,45 +74,64 @@ public final class Coercer {
                 .toList();
     }
 
-    /** Parses a literal. Plans are shared between sessions, so a value that depends on the time zone is parsed again later. */
     private Expr parse(@Nullable Object text, SqlType type) {
-        if (text != null && type.baseType().kind() == TypeKind.ENUM) {
+        if (text == null) {
+            return Literal.ofNull(type);
+        }
+        if (type.baseType().kind() == TypeKind.ENUM) {
             enumLiterals.put(text, type);
         }
-        Expr relative = text != null && (type.kind().isDateTime() || type.kind() == TypeKind.TIME)
-                ? relativeTime((String) text)
-                : null;
-        if (relative != null) {
-            return coerce(relative, type);
+        Expr expr = relativeTime((String) text, type);
+        if (expr == null) {
+            Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+            if (!type.dependsOnZone() || hasOffsets((String) text, type, value)) {
+                return new Literal(type, value);
+            }
+            // Plans are shared between sessions, so the text is parsed again in each execution.
+            expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
         }
-        Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
-        boolean local = type.dependsOnZone()
-                && !Objects.equals(value, Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.ofHours(1)));
-        if (text == null || !local) {
-            return new Literal(type, value);
+        if (definingStatement == null) {
+            return expr;
         }
-        localTimeLiterals.put(text, type);
-        return new CastExpr(new Literal(SqlType.TEXT, text), type);
+        Object value = Objects.requireNonNull(ExprCompiler.compile(expr).value(definingStatement));
+        fixedLiterals.put(text, type.format(value, definingStatement.session().zone()));
+        return new Literal(type, value);
+    }
+
+    /** Returns whether a literal has the same value in every time zone. */
+    private static boolean hasOffsets(String text, SqlType type, @Nullable Object valueInUtc) {
+        return Objects.equals(valueInUtc, Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.ofHours(1)))
+                && !TimeZones.hasRegionalAbbreviation(text);
     }
 
     /**
-     * Adds a zone's offset to a bound literal whose value depends on the time zone. Other literals are returned as is.
+     * Evaluates literals that depend on the clock or the time zone as soon as they are bound. This gives the literals of
+     * a stored expression the meaning that they have in the statement that defines it. Null ends this mode.
+     */
+    public void fixLiterals(@Nullable EvaluationContext statement) {
+        definingStatement = statement;
+    }
+
+    /**
+     * Returns text with which a bound literal has the same value in every statement. See {@link #fixLiterals}.
      *
      * @param literal the string instance in the syntax tree
      */
-    public String withOffset(String literal, ZoneId zone) {
-        SqlType type = localTimeLiterals.get(literal);
-        return type == null ? literal : type.format(type.parse(literal, zone), zone);
+    public String fixedText(String literal) {
+        return fixedLiterals.getOrDefault(literal, literal);
     }
 
     /** Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock. */
-    private static @Nullable Expr relativeTime(String text) {
-        String word = text.trim().toLowerCase(Locale.ROOT);
-        if (RELATIVE_DAYS.contains(word)) {
-            return Call.of(
-                    "+", Call.of("current_date"), new Literal(SqlType.INTEGER, RELATIVE_DAYS.indexOf(word) - 1L));
+    private @Nullable Expr relativeTime(String text, SqlType type) {
+        if (!type.kind().isDateTime() && type.kind() != TypeKind.TIME) {
+            return null;
         }
-        return word.equals("now") ? Call.of("now") : null;
+        String word = text.trim().toLowerCase(Locale.ROOT);
+        if (RELATIVE_DAYS.contains(word) && type.kind() != TypeKind.TIME) {
+            Expr days = new Literal(SqlType.INTEGER, RELATIVE_DAYS.indexOf(word) - 1L);
+            return coerce(Call.of("+", Call.of("current_date"), days), type);
+        }
+        return word.equals("now") ? coerce(Call.of("now"), type) : null;
     }
 
     /**
@@ -175,7 +202,33 @@ public final class Coercer {
     /** Converts the alternatives of a construct, such as CASE or UNION, to their common type. */
     public List<Expr> unify(String construct, List<Expr> exprs) {
         SqlType type = Coercions.commonType(construct, Exprs.types(exprs));
+        exprs.forEach(expr -> requireSameFields(expr.type(), type));
         return exprs.stream().map(expr -> coerce(expr, type)).toList();
+    }
+
+    /** Rejects a conversion that visibly changes a row. In PostgreSQL, each row keeps its own field names and types. */
+    static void requireSameFields(SqlType from, SqlType to) {
+        if (from.baseType().kind() != TypeKind.ROW || to.baseType().kind() != TypeKind.ROW) {
+            return;
+        }
+        for (int i = 0; i < from.baseType().fields().size(); i++) {
+            SqlType.Field source = from.baseType().fields().get(i);
+            SqlType.Field target = to.baseType().fields().get(i);
+            if (!source.name().equals(target.name()) || textFormat(source.type()) != textFormat(target.type())) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "combining rows with different field names or types is not supported")
+                        .withDetail("Field \"" + source.name() + "\" of type " + source.type()
+                                + " corresponds to field \"" + target.name() + "\" of type " + target.type() + ".");
+            }
+            requireSameFields(source.type(), target.type());
+        }
+    }
+
+    /** Returns a representative of the types that print equal values alike. */
+    private static TypeKind textFormat(SqlType type) {
+        TypeKind kind = type.baseType().kind();
+        return kind.isInteger() ? TypeKind.DECIMAL : kind == TypeKind.VARCHAR ? TypeKind.TEXT : kind;
     }
 
     /** Resolves the type of a sort or grouping key. Throws UNDEFINED_FUNCTION if the type cannot be compared. */

@@ -59,12 +59,14 @@ final class ComparisonBinder {
 
     List<Expr> fields(Expression node) {
         if (!(node instanceof RowConstructor row)) {
-            return List.of(binder.bindOperand(node));
+            return List.of(binder.bindComparand(node));
         }
         List<Expr> fields = new ArrayList<>();
         for (Expression value : row.values()) {
             if (value instanceof WholeRow all) {
-                binder.expand(all.table(), all).forEach(column -> fields.add(column.expr()));
+                List<OutputColumn> columns = binder.expand(all.table(), all);
+                context.references().addColumns(all, all.table(), columns);
+                fields.addAll(OutputColumn.exprs(columns));
             } else {
                 fields.add(binder.bindOperand(value));
             }
@@ -80,7 +82,7 @@ final class ComparisonBinder {
         }
         return areRows(left, right)
                 ? compareRows(operator, fields(left), fields(right))
-                : apply(operator, binder.bindOperand(left), binder.bindOperand(right));
+                : apply(operator, binder.bindComparand(left), binder.bindComparand(right));
     }
 
     private static boolean areRows(Expression left, Expression right) {

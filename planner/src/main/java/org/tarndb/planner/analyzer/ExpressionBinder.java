@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.expression.SpecialValue;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -72,7 +74,7 @@ public final class ExpressionBinder {
     public Expr bindAssigned(Expression node, ColumnDef target) {
         return node instanceof DefaultValue
                 ? DefaultBinder.bind(target, context)
-                : coercer.assign(bindOperand(node), target, node);
+                : coercer.assign(bindFor(node, target.type()), target, node);
     }
 
     /** Binds an expression. A literal or parameter may remain untyped, so the caller must pass it to {@link Coercer}. */
@@ -85,6 +87,19 @@ public final class ExpressionBinder {
         } finally {
             context.exit();
         }
+    }
+
+    /** Binds an operand that will be converted to a type. {@code CURRENT_TIME} may be converted to TIME. */
+    Expr bindFor(Expression node, SqlType type) {
+        return type.kind() == TypeKind.TIME ? bindComparand(node) : bindOperand(node);
+    }
+
+    /** Binds an operand of a comparison, in which {@code CURRENT_TIME} is equivalent to {@code LOCALTIME}. */
+    Expr bindComparand(Expression node) {
+        return bindOperand(
+                node instanceof SpecialValue value && value.kind() == SpecialValue.Kind.CURRENT_TIME
+                        ? new SpecialValue(SpecialValue.Kind.LOCALTIME, value.precision(), value.position())
+                        : node);
     }
 
     public List<Expr> bindOperands(List<Expression> nodes) {
@@ -127,13 +142,36 @@ public final class ExpressionBinder {
         return columns;
     }
 
-    /** Returns all fields of the operand of a field selection. */
+    /** Returns the selected field, or all fields for {@code (row).*}. Fields of a FROM item have its column aliases. */
     List<OutputColumn> fields(FieldSelection node) {
         Expr row = bind(node.operand());
         if (row.type().kind() != TypeKind.ROW) {
             throw errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "cannot select a field from type " + row.type());
         }
-        return OutputColumn.fieldsOf(row);
+        QualifiedName relation = relationOf(node.operand(), row);
+        List<OutputColumn> fields = relation == null ? OutputColumn.fieldsOf(row) : expand(relation, node);
+        if (node.field() != null) {
+            OutputColumn field = RowScope.find(fields, node.field());
+            if (field == null) {
+                throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
+            }
+            fields = List.of(field);
+        }
+        if (relation != null) {
+            context.references().addColumns(node, relation, fields);
+        } else if (node.field() == null) {
+            context.references().addFields(node, fields);
+        }
+        return fields;
+    }
+
+    /** Returns the FROM item whose columns are the fields of a row value, or null. */
+    private @Nullable QualifiedName relationOf(Expression node, Expr row) {
+        QualifiedName name = node instanceof ColumnReference column && scope.column(column.name()) == null
+                ? column.name()
+                : node instanceof WholeRow all ? all.table() : null;
+        // The only column of a table function stands for the whole item.
+        return name == null || expand(name, node).get(0).expr().type().equals(row.type()) ? null : name;
     }
 
     private OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {

@@ -30,7 +30,6 @@ import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.IsTruth;
 import org.tarndb.parser.ast.expression.Like;
-import org.tarndb.parser.ast.expression.Literal.BinaryLiteral;
 import org.tarndb.parser.ast.expression.Literal.BooleanLiteral;
 import org.tarndb.parser.ast.expression.Literal.ExactNumber;
 import org.tarndb.parser.ast.expression.Literal.StringLiteral;
@@ -103,9 +102,6 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (node instanceof ExactNumber literal) {
             return number(literal);
         }
-        if (node instanceof BinaryLiteral literal) {
-            return new Literal(SqlType.BYTEA, literal.value());
-        }
         return new Literal(SqlType.UNKNOWN, node instanceof StringLiteral literal ? literal.value() : null);
     }
 
@@ -140,6 +136,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitSpecialValue(SpecialValue node) {
+        if (node.kind() == SpecialValue.Kind.CURRENT_TIME) {
+            throw StatementErrors.unsupported("type time with time zone", node)
+                    .withHint("Use LOCALTIME, or cast CURRENT_TIME to time.");
+        }
         Expr value = call(node.kind().name().toLowerCase(Locale.ROOT));
         Integer precision = node.precision();
         return precision == null
@@ -168,7 +168,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     .toList();
             return elements.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", elements), type);
         }
-        return cast(binder.bindOperand(node.operand()), type);
+        Expr operand = binder.bindFor(node.operand(), type);
+        if (operand.type().kind().isInteger() && node.type().builtinName().equals("char")) {
+            throw StatementErrors.unsupported("casting an integer to \"char\"", node);
+        }
+        return cast(operand, type);
     }
 
     private Expr cast(Expr operand, SqlType type) {
@@ -438,11 +442,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (node.field() == null) {
             throw StatementErrors.unsupported("expanding a row outside a select list", node);
         }
-        OutputColumn field = RowScope.find(binder.fields(node), node.field());
-        if (field == null) {
-            throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
-        }
-        return field.expr();
+        return binder.fields(node).get(0).expr();
     }
 
     @Override

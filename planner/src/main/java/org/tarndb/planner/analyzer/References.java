@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -23,6 +26,7 @@ public final class References {
     private record Star(List<OutputColumn> columns, RowScope row) {}
 
     private final Map<SelectItem, Star> stars = new IdentityHashMap<>(2);
+    private final Map<Expression, List<Expression>> expansions = new IdentityHashMap<>(0);
     private final Set<TableDef> groupedByKey = new LinkedHashSet<>();
     private final Map<TableName, Set<String>> relations = new LinkedHashMap<>();
     private final Map<NamedTable, TableName> tables = new IdentityHashMap<>(2);
@@ -46,8 +50,47 @@ public final class References {
         stars.put(item, new Star(columns, row));
     }
 
+    /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */
+    void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
+        expansions.put(
+                node,
+                columns.stream()
+                        .<Expression>map(column -> new ColumnReference(
+                                Identifiers.qualified(List.of(relation.last().text(), column.label())),
+                                node.position()))
+                        .toList());
+    }
+
+    /** Records the fields that {@code (row).*} stands for. */
+    void addFields(FieldSelection node, List<OutputColumn> fields) {
+        expansions.put(
+                node,
+                fields.stream()
+                        .<Expression>map(field ->
+                                new FieldSelection(node.operand(), Identifiers.of(field.label()), node.position()))
+                        .toList());
+    }
+
+    private List<Expression> expansion(Expression node) {
+        return expansions.getOrDefault(node, List.of(node));
+    }
+
+    /** Returns an equivalent expression that names the columns that it takes from a FROM item. */
+    public Expression expand(Expression node) {
+        if (node instanceof RowConstructor row) {
+            return new RowConstructor(
+                    row.values().stream().flatMap(value -> expansion(value).stream()).toList(), row.position());
+        }
+        return expansion(node).get(0);
+    }
+
     /** Returns explicit column references that are equivalent to a {@code *}. Any other item is returned as is. */
     public List<SelectItem> expand(SelectItem item) {
+        if (item instanceof SelectItem.SelectExpression selected) {
+            return expansion(selected.expression()).stream()
+                    .<SelectItem>map(value -> new SelectItem.SelectExpression(value, selected.alias(), item.position()))
+                    .toList();
+        }
         Star star = stars.get(item);
         if (star == null || star.columns.isEmpty()) {
             return List.of(item);

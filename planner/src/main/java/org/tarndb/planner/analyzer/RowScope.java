@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.catalog.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -37,6 +38,7 @@ public final class RowScope implements Scope {
      * @param source the item's syntax, or null outside a query
      * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
      *     constant. They are NULL only if an outer join found no row.
+     * @param rowType the table or view that names the fields of a whole-row value, or null if the columns do
      */
     public record Relation(
             @Nullable String name,
@@ -44,7 +46,19 @@ public final class RowScope implements Scope {
             @Nullable TableDef table,
             @Nullable TableReference source,
             List<OutputColumn> columns,
-            List<Expr> hidden) {
+            List<Expr> hidden,
+            @Nullable SchemaObject rowType) {
+        /** Creates an item that is not a view. */
+        public Relation(
+                @Nullable String name,
+                @Nullable String schema,
+                @Nullable TableDef table,
+                @Nullable TableReference source,
+                List<OutputColumn> columns,
+                List<Expr> hidden) {
+            this(name, schema, table, source, columns, hidden, table);
+        }
+
         private boolean matches(QualifiedName qualifier) {
             QualifiedName prefix = qualifier.qualifier();
             return qualifier.last().text().equals(name)
@@ -171,7 +185,8 @@ public final class RowScope implements Scope {
                             item.table,
                             item.source,
                             shiftAll.apply(item.columns),
-                            item.hidden.stream().map(shift).toList()),
+                            item.hidden.stream().map(shift).toList(),
+item.rowType),
                     true);
         }
         List<OutputColumn> columns = shiftAll.apply(side.visible);
@@ -283,7 +298,11 @@ public final class RowScope implements Scope {
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }
-        Expr row = rowOf(relation.columns);
+        List<OutputColumn> fields = new ArrayList<>(relation.columns);
+        for (int i = 0; relation.rowType != null && i < fields.size(); i++) {
+            fields.set(i, fields.get(i).withLabel(relation.rowType.columns().get(i).name()));
+        }
+        Expr row = rowOf(fields);
         if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {
             return row;
         }

@@ -110,6 +110,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 alias,
                 node.alias() == null ? name.schema() : null,
                 node,
+                (ViewDef) relation,
                 environment);
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.calcite;
 
+import org.tarndb.storage.catalog.ViewDef;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -29,6 +30,17 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
             @Nullable String schema,
             @Nullable TableReference source,
             Environment environment) {
+        return of(query, alias, schema, source, null, environment);
+    }
+
+    /** Creates an item whose whole-row value has the field names of {@code view}, unless that is null. */
+    static FromItem of(
+            AnalyzedQuery query,
+            @Nullable TableAlias alias,
+            @Nullable String schema,
+            @Nullable TableReference source,
+            @Nullable ViewDef view,
+            Environment environment) {
         List<OutputColumn> columns = RowScope.rename(
                 OutputColumn.references(OutputColumn.columns(query.columns()), 0),
                 alias == null ? List.of() : alias.columns());
@@ -36,7 +48,7 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         values.add(Literal.TRUE);
         List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
         Relation relation =
-                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden);
+                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, view);
         return new FromItem(
                 environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
     }

@@ -2,6 +2,9 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.analyzer.StatementErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -46,6 +49,32 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
         }
         return new Grouping(
                 keys.expressions(), clause.distinct() ? sets.stream().distinct().toList() : sets);
+    }
+
+    static boolean isConstant(Expr key) {
+        return !Exprs.usesColumns(key) && !Exprs.dependsOnSession(key);
+    }
+
+    /** Returns the expression that stands for a key after grouping. For a constant, it is a cast that no query contains. */
+    static Expr output(Expr key) {
+        return isConstant(key) ? new CastExpr(key, key.type()) : key;
+    }
+
+    /**
+     * Rejects an expression over an outer column that some grouping sets omit. PostgreSQL's result depends on the other
+     * keys.
+     */
+    void rejectOmittedOuterKeys(List<Expr> exprs, Node query) {
+        for (Expr expr : exprs) {
+            if (!keys.contains(expr)) {
+                for (Expr child : Exprs.children(expr)) {
+                    if (child instanceof CorrelationRef && keys.contains(child) && !isAlwaysGrouped(child)) {
+                        throw StatementErrors.unsupported("an expression over an outer column in a grouping set", query);
+                    }
+                }
+                rejectOmittedOuterKeys(Exprs.children(expr), query);
+            }
+        }
     }
 
     private static List<ImmutableBitSet> expand(

@@ -48,8 +48,9 @@ final class SelectAnalyzer {
                 select.qualify(),
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
+        Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
-        Grouping grouping = grouping();
+        Grouping grouping = keys == null ? implicitGrouping() : keys;
         checkLocking(clauses.locks(), grouping != null);
 
         List<Expr> needed = new ArrayList<>(result.expressions());
@@ -75,11 +76,8 @@ final class SelectAnalyzer {
         return node == null ? Literal.TRUE : scope.binder().bindCondition(node);
     }
 
-    /** Returns the grouping, or null if the query does not aggregate. */
-    private @Nullable Grouping grouping() {
-        if (select.groupBy() != null) {
-            return Grouping.bind(select.groupBy(), this::groupingKey);
-        }
+    /** Returns the grouping of a query without GROUP BY, or null if it does not aggregate. */
+    private @Nullable Grouping implicitGrouping() {
         return select.having() == null
                         && calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING).isEmpty()
                 ? null
@@ -116,6 +114,7 @@ final class SelectAnalyzer {
                 needed.addAll(call.arguments());
             }
         }
+        grouping.rejectOmittedOuterKeys(needed, select);
         pipeline.aggregate(
                 grouping.cover(needed, from.row(), select, environment.context().references()));
     }

@@ -2,6 +2,10 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
@@ -19,6 +23,8 @@ final class SelectList {
     private final QueryScope scope;
     private final List<OutputColumn> columns;
     private final Coercer coercer;
+    /** The grouping keys of the constant items that GROUP BY refers to, by index. */
+    private final Map<Integer, Expr> constantKeys = new HashMap<>();
 
     SelectList(QueryScope scope, List<OutputColumn> columns) {
         this.scope = scope;
@@ -30,19 +36,52 @@ final class SelectList {
         return columns;
     }
 
-    /** Binds an item of GROUP BY, in which a FROM column takes precedence over a label. */
+    /**
+     * Binds an item of GROUP BY, in which a FROM column takes precedence over a label. A constant becomes null only in
+     * the select item that the clause refers to, which is therefore replaced with a {@linkplain Grouping#output distinct expression}.
+     */
     Expr groupingKey(Expression node) {
-        return node instanceof ColumnReference column && scope.row().column(column.name()) != null
-                ? expression(node)
-                : sortKey(node, "GROUP BY");
+        int index = node instanceof ColumnReference column && scope.row().column(column.name()) != null
+                ? -1
+                : referencedItem(node, "GROUP BY");
+        Expr key = index < 0 ? expression(node) : key(index, node);
+        index = index < 0 ? itemEqualTo(key) : index;
+        if (index < 0 || !(constantKeys.containsKey(index) || Grouping.isConstant(key))) {
+            return key;
+        }
+        if (!constantKeys.containsKey(index)) {
+            while (constantKeys.containsValue(key)) {
+                key = Grouping.output(key);
+            }
+            constantKeys.put(index, key);
+            columns.set(index, columns.get(index).withExpr(Grouping.output(key)));
+        }
+        return Objects.requireNonNull(constantKeys.get(index));
+    }
+
+    /** Returns the index of the first item that was written as the given expression, or -1. */
+    private int itemEqualTo(Expr expr) {
+        return IntStream.range(0, columns.size())
+                .filter(i -> constantKeys.getOrDefault(i, columns.get(i).expr()).equals(expr))
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Binds an item of ORDER BY or DISTINCT ON, in which a label takes precedence over a FROM column. */
     Expr sortKey(Expression node, String clause) {
-        int index = node instanceof ColumnReference column && column.name().isSimple()
+        int index = referencedItem(node, clause);
+        if (index >= 0) {
+            return key(index, node);
+        }
+        Expr key = expression(node);
+        return constantKeys.containsValue(key) ? Grouping.output(key) : key;
+    }
+
+    /** Returns the index of the item that a label or position denotes, or -1. */
+    private int referencedItem(Expression node, String clause) {
+        return node instanceof ColumnReference column && column.name().isSimple()
                 ? indexOf(column.name().last(), clause)
                 : position(node, clause);
-        return index < 0 ? expression(node) : key(index, node);
     }
 
     /** Returns an item for use as a key, which fixes its type. */

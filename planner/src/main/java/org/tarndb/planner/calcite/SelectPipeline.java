@@ -54,9 +54,7 @@ final class SelectPipeline {
     /** Rewrites a bound expression to read the current relation. */
     Expr resolve(Expr expr) {
         Expr column = computed.get(expr);
-        return column != null
-                ? column
-                : Exprs.mapChildren(expr, child -> child instanceof Literal ? child : resolve(child));
+        return column != null ? column : Exprs.mapChildren(expr, this::resolve);
     }
 
     void filter(Expr condition) {
@@ -84,7 +82,7 @@ final class SelectPipeline {
         computed.clear();
         for (int key : keys) {
             setColumn(
-                    grouping.keys().get(key),
+                    Grouping.output(grouping.keys().get(key)),
                     key,
                     !plain || grouping.keys().get(key).nullable());
         }

@@ -166,24 +166,6 @@ final class Subqueries {
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
 
-    /** Returns whether an aggregation divides or parses its input. As a join, it could fail for a group that no outer row uses. */
-    private static boolean hasFallibleInput(RelNode rel, boolean aggregated) {
-        return (aggregated
-                        && Rels.expressions(rel).stream()
-                                .anyMatch(expr -> Exprs.contains(expr, Subqueries::isFallible)))
-                || rel.getInputs().stream()
-                        .anyMatch(input -> hasFallibleInput(input, aggregated || rel instanceof Aggregate));
-    }
-
-    private static boolean isFallible(Expr expr) {
-        if (expr instanceof Call call && (call.function() == Intrinsic.DIVIDE || call.function() == Intrinsic.MODULO)) {
-            return Exprs.usesColumns(call.arguments().get(1));
-        }
-        return expr instanceof CastExpr cast
-                && Exprs.usesColumns(cast)
-                && !Coercions.isAllowed(cast.operand().type(), cast.type(), Coercions.Context.ASSIGNMENT);
-    }
-
     private static boolean isJoinable(Subquery subquery) {
         return Exprs.usesColumns(subquery) && !Exprs.isVolatile(subquery);
     }
@@ -214,7 +196,6 @@ final class Subqueries {
                 Definition definition = definition(subquery);
                 if (definition.runner.kind() == Kind.SCALAR
                         && Rels.hasOneRow(definition.rel)
-                        && !hasFallibleInput(definition.rel, false)
                         && joins++ < MAX_JOINS) {
                     rel = Rels.correlate(
                             rel,

@@ -17,7 +17,7 @@ import org.tarndb.storage.type.SqlType;
 public record CheckCondition(CompiledRowExpression expression) {
     /** Compiles a condition over the columns of a table. */
     public static CheckCondition compile(Expression node, TableDef table) {
-        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint").bindCheck(node);
+        BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
         return new CheckCondition(new BoundRowExpression(
                         Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, condition.expr()), condition.columns())
                 .compile());

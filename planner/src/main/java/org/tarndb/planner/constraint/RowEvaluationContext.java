@@ -13,8 +13,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * The evaluation context for index expressions, which may depend only on the row. Datetime
- * conversions use UTC so that all sessions compute the same result.
+ * The evaluation context for index expressions, which may depend only on the row.
  */
 public enum RowEvaluationContext implements EvaluationContext {
     INSTANCE;

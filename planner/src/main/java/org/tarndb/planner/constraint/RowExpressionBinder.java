@@ -23,28 +23,35 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** A binder for expressions over a single row: check constraints, index keys and index predicates. */
+/** A binder for an expression over a single row: a check constraint, an index key or an index predicate. */
 public final class RowExpressionBinder {
     private final TableDef table;
     private final String description;
+    private final Expression node;
+    private final BindContext context;
 
-    /** Creates a binder. {@code description} is the role of the expression in errors, such as "check constraint". */
-    public RowExpressionBinder(TableDef table, String description) {
+    /**
+     * Creates a binder without a catalog, so the only user-defined types are those of the columns that the expression
+     * reads. {@code description} is the role of the expression in errors, such as "check constraint".
+     */
+    public RowExpressionBinder(TableDef table, String description, Expression node) {
         this.table = table;
         this.description = description;
-    }
-
-    /** Binds without a catalog, so the only user-defined types are those of the columns that the expression reads. */
-    private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method, Expression node) {
+        this.node = node;
         List<String> used = RowExpressionService.columnNames(node);
         NameResolver types = NameResolver.ofTypes(table.columns().stream()
                 .filter(column -> used.contains(column.name()))
                 .toList());
+        this.context = BindContext.of(types.catalog(), types.path());
+    }
+
+    public Coercer coercer() {
+        return context.coercer();
+    }
+
+    private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
         try {
-            return method.apply(
-                    new ExpressionBinder(
-                            BindContext.of(types.catalog(), types.path()), RowScope.of(table, null), description),
-                    node);
+            return method.apply(new ExpressionBinder(context, RowScope.of(table, null), description), node);
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
                     ? e.withDetail("An enum type is visible here only if the expression reads a column of that type.")
@@ -53,26 +60,26 @@ public final class RowExpressionBinder {
     }
 
     /** Binds an expression. Throws INVALID_OBJECT_DEFINITION if it calls a nondeterministic function. */
-    public BoundRowExpression bind(Expression node) {
-        Expr expr = bindWith(ExpressionBinder::bindOperand, node);
+    public BoundRowExpression bind() {
+        Expr expr = bindWith(ExpressionBinder::bindOperand);
         if (Coercer.isUnknown(expr)) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " has no data type")
                     .withHint("Add an explicit cast.");
         }
-        return requireImmutable(expr, node);
+        return requireImmutable(expr);
     }
 
     /** Binds a condition like {@link #bind}. */
-    public BoundRowExpression bindCondition(Expression node) {
-        return requireImmutable(bindWith(ExpressionBinder::bindCondition, node), node);
+    public BoundRowExpression bindCondition() {
+        return requireImmutable(bindWith(ExpressionBinder::bindCondition));
     }
 
     /** Binds the condition of a check constraint, which may call functions such as {@code now()}. */
-    BoundRowExpression bindCheck(Expression node) {
-        return compact(bindWith(ExpressionBinder::bindCondition, node));
+    BoundRowExpression bindCheck() {
+        return compact(bindWith(ExpressionBinder::bindCondition));
     }
 
-    private BoundRowExpression requireImmutable(Expr expr, Expression node) {
+    private BoundRowExpression requireImmutable(Expr expr) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Call call && call.function().volatility() != Function.Volatility.IMMUTABLE) {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
@@ -87,6 +94,10 @@ public final class RowExpressionBinder {
                                 "The cast from " + cast.operand().type() + " to " + cast.type() + " is not immutable.");
             }
         });
+        if (Exprs.dependsOnSession(expr)) {
+            throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
+                    .withDetail("Its result depends on the session time zone.");
+        }
         return compact(expr);
     }
 

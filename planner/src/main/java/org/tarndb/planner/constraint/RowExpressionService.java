@@ -86,8 +86,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.getIfPresent(key);
         if (cached == null) {
-            cached = new RowExpressionBinder(tableOf(table, key), "index expression")
-                    .bind(parseCached(key.sql).node)
+            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node)
+                    .bind()
                     .compile();
             COMPILED.put(key, cached);
         }

@@ -5,6 +5,7 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
+import org.tarndb.storage.type.TimeZones;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -215,11 +216,11 @@ final class DateTimeFunctions implements FunctionLibrary {
         d.scalar(
                 "timezone(zone T, timestamptz) -> timestamp for text, interval",
                 "Implements `AT TIME ZONE`.",
-                a -> DateTimes.toLocal(a.integer(1), zone(a, 0)));
+                a -> DateTimes.toLocal(a.integer(1), zone(a, 0, a.integer(1))));
         d.scalar(
                 "timezone(zone T, timestamp) -> timestamptz for text, interval",
                 "Implements `AT TIME ZONE`.",
-                a -> DateTimes.fromLocal(a.integer(1), zone(a, 0)));
+                a -> DateTimes.fromLocal(a.integer(1), zone(a, 0, a.integer(1))));
         d.scalar("timezone(timestamptz) -> timestamp", "Implements `AT LOCAL`.", a -> local(a, 0))
                 .stable();
         d.scalar(
@@ -230,15 +231,15 @@ final class DateTimeFunctions implements FunctionLibrary {
         d.scalar(
                 "date_trunc(unit text, timestamptz, zone text) -> timestamptz",
                 "Truncates in a time zone.",
-                a -> unit(a).truncate(a.integer(1), zone(a, 2)));
+                a -> unit(a).truncate(a.integer(1), zone(a, 2, a.integer(1))));
         d.scalar(
                 "date_add(timestamptz, interval, zone text) -> timestamptz",
                 "Adds in a time zone.",
-                a -> a.interval(1).addTo(a.integer(0), zone(a, 2)));
+                a -> a.interval(1).addTo(a.integer(0), zone(a, 2, a.integer(0))));
         d.scalar(
                 "date_subtract(timestamptz, interval, zone text) -> timestamptz",
                 "Subtracts in a time zone.",
-                a -> a.interval(1).negate().addTo(a.integer(0), zone(a, 2)));
+                a -> a.interval(1).negate().addTo(a.integer(0), zone(a, 2, a.integer(0))));
     }
 
     /** Declares a function that is immutable for {@code types}, and uses the session time zone for timestamptz. */
@@ -254,9 +255,9 @@ final class DateTimeFunctions implements FunctionLibrary {
         return DateTimeUnit.of(a.text(0));
     }
 
-    private static ZoneId zone(Arguments a, int index) {
+    private static ZoneId zone(Arguments a, int index, long time) {
         if (!(a.value(index) instanceof Interval offset)) {
-            return a.cached(a.text(index), ZoneId.class, () -> DateTimes.zone(a.text(index)));
+            return TimeZones.forValue(a.text(index), a.zone(), time);
         }
         if (offset.months() != 0 || offset.days() != 0) {
             throw new TarnException(
@@ -444,7 +445,7 @@ final class DateTimeFunctions implements FunctionLibrary {
         return a.text(6).startsWith("+") || a.text(6).startsWith("-")
                 ? SqlType.TIMESTAMP_TZ.parse(
                         SqlType.TIMESTAMP.format(makeTimestamp(a), a.zone()) + " " + a.text(6), a.zone())
-                : DateTimes.fromLocal(makeTimestamp(a), zone(a, 6));
+                : DateTimes.fromLocal(makeTimestamp(a), zone(a, 6, makeTimestamp(a)));
     }
 
     private static Interval makeInterval(Arguments a) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.TimeZones;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Iterator;
@@ -38,7 +39,7 @@ final class SeriesFunctions implements FunctionLibrary {
                         "generate_series(start timestamptz, stop timestamptz, step interval [, zone text]) -> setof timestamptz",
                         "Returns the timestamps from start through stop, counting days in a time zone.",
                         a -> {
-                            ZoneId zone = a.count() > 3 ? DateTimes.zone(a.text(3)) : a.zone();
+                            ZoneId zone = a.count() > 3 ? TimeZones.forValue(a.text(3), a.zone(), a.integer(0)) : a.zone();
                             return timestamps(a, value -> a.interval(2).addTo(value, zone));
                         })
                 .stable();

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.SqlType;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar(
                         "pg_typeof(T) -> text for any, unknown",
                         "Name of the argument's type.",
-                        a -> a.type(0).unconstrained().toString().replace("bpchar", "character"))
+                        a -> typeName(a.type(0)))
                 .neverNull();
     }
 
@@ -65,7 +66,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar("current_date() -> date", "Date of `localtimestamp`.", a -> DateTimes.timestampToDate(localNow(a)))
                 .stable();
         d.scalar(
-                        "localtime current_time() -> time",
+                        "localtime() -> time",
                         "Time of `localtimestamp`.",
                         a -> Math.floorMod(localNow(a), DateTimes.MICROS_PER_DAY))
                 .stable();
@@ -153,6 +154,12 @@ final class SystemFunctions implements FunctionLibrary {
                         "[Outcome of a transaction](../guide/transactions.md).",
                         a -> services(a).transactionStatus(a.text(0)))
                 .volatileResult();
+    }
+
+    private static String typeName(SqlType type) {
+        return type.baseType().equals(SqlType.OID) || type.baseType().equals(SqlType.NAME)
+                ? type.toString()
+                : type.unconstrained().toString().replace("bpchar", "character");
     }
 
     private static int compare(Arguments a, int first, int second) {

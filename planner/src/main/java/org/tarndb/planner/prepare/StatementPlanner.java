@@ -131,6 +131,7 @@ public final class StatementPlanner {
                 new ParameterTypes(parameterTypes, execution.parameterTargets()),
                 execution.cancellation(),
                 privileges);
+        context.setStatement(execution);
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(

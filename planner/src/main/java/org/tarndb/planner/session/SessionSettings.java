@@ -27,7 +27,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TimeZones;
 import org.tarndb.txn.isolation.IsolationLevel;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
@@ -465,7 +465,7 @@ final class SessionSettings {
         if (text.matches("[+-]?(0?\\d|1[0-5])(\\.\\d+)?")) {
             zone = ZoneOffset.ofTotalSeconds((int) (Double.parseDouble(text) * 3600));
         } else {
-            zone = text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : DateTimes.zone(text);
+            zone = text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text);
         }
         info = info.withZone(zone);
     }

@@ -94,7 +94,7 @@ final class ViewBuilder<T> {
                 words[0],
                 words[1].equals("int2vector")
                         ? SqlType.INT2VECTOR
-                        : Objects.requireNonNull(BuiltinTypes.parse(words[1])));
+                        : Objects.requireNonNull(BuiltinTypes.parse(words[1])).unconstrained());
     }
 
     VirtualTable build() {

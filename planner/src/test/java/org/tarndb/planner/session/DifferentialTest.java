@@ -91,7 +91,7 @@ class DifferentialTest {
                 "SELECT CAST(x AS INT) AS a, CAST(id AS VARCHAR(1)) AS b, CAST(s AS VARCHAR(2)) AS c FROM t WHERE id = 2");
         compare("SELECT id = 1 AS a, d IS NULL AS b, ok AND id > 1 AS c, NOT ok AS d FROM t WHERE id = 1");
         compare(
-                "SELECT 'abc' AS a, 1.50 AS b, 1e3 AS c, X'0a' AS d, DATE '2024-01-01' AS e, TRUE AS f FROM t WHERE id = 1");
+                "SELECT 'abc' AS a, 1.50 AS b, 1e3 AS c, BYTEA 'a' AS d, DATE '2024-01-01' AS e, TRUE AS f FROM t WHERE id = 1");
         compare("SELECT UPPER(s) AS a, LOWER(c) AS b, COALESCE(s, s) AS c FROM t WHERE id = 1");
         compare("SELECT NULL AS a FROM t WHERE id = 1");
         compare("SELECT CURRENT_SCHEMA AS a FROM t WHERE id = 1");

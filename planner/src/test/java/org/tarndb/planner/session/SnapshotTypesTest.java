@@ -31,8 +31,8 @@ class SnapshotTypesTest {
             new Column("dp", "DOUBLE PRECISION", List.of("-1e300", "0e0", "0.1e0", "1e300")),
             new Column("c", "CHAR(3)", List.of("''", "'a'", "'ab '", "'abc'")),
             new Column("v", "VARCHAR(10)", List.of("''", "'A'", "'a'", "'ab'", "'\u00e9'", "'\ud83d\ude00'")),
-            new Column("bin", "BINARY(2)", List.of("X'0000'", "X'00ff'", "X'ff00'")),
-            new Column("vb", "VARBINARY(8)", List.of("X''", "X'00'", "X'7f'", "X'80ff'")),
+            new Column("bin", "BINARY(2)", List.of("'\\x0000'", "'\\x00ff'", "'\\xff00'")),
+            new Column("vb", "VARBINARY(8)", List.of("'\\x'", "'\\x00'", "'\\x7f'", "'\\x80ff'")),
             new Column("dt", "DATE", List.of("DATE '0001-01-01'", "DATE '1969-12-31'", "DATE '2024-02-29'")),
             new Column("t", "TIME(6)", List.of("TIME '00:00:00'", "TIME '12:34:56.789012'", "TIME '23:59:59.999999'")),
             new Column(

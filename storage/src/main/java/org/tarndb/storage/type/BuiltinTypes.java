@@ -139,6 +139,9 @@ public final class BuiltinTypes {
             }
             return null;
         }
+        if (modifiers.isEmpty() && (name.equals("oid") || name.equals("name"))) {
+            return name.equals("oid") ? SqlType.OID : SqlType.NAME;
+        }
         if (modifiers.isEmpty()) {
             return SqlType.of(
                     kind,

@@ -55,6 +55,7 @@ final class DateTimeParser {
     private boolean beforeChrist;
     private long time = NO_TIME;
     private @Nullable ZoneId zone;
+    private @Nullable String zoneName;
 
     DateTimeParser(String text, SqlType type) {
         this.text = text;
@@ -125,6 +126,9 @@ final class DateTimeParser {
             return epochDay();
         }
         long local = DateTimes.checkMicros(DateTimes.dateToTimestamp(epochDay()) + Math.max(time, 0));
+        if (zoneName != null) {
+            zone = TimeZones.find(zoneName, sessionZone, local);
+        }
         return type.dependsOnZone() ? DateTimes.fromLocal(local, zone == null ? sessionZone : zone) : local;
     }
 
@@ -173,7 +177,8 @@ final class DateTimeParser {
                 if (findName(Month.values(), word) != null) {
                     addDateField(word);
                 } else if (findName(DayOfWeek.values(), word) == null) {
-                    setZone(word.contains("/") ? DateTimes.zone(word) : TimeZones.find(word));
+                    setZone(word.contains("/") ? TimeZones.forSession(word) : TimeZones.find(word, ZoneOffset.UTC, 0));
+                    zoneName = word;
                 }
             }
         }

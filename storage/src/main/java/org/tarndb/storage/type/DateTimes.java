@@ -125,21 +125,6 @@ public final class DateTimes {
                 .toInstant());
     }
 
-    /**
-     * Looks up a time zone by region, abbreviation or POSIX specification, ignoring case. POSIX offsets, such as
-     * {@code UTC+3} or {@code +03:00}, count westward.
-     *
-     * @throws TarnException INVALID_PARAMETER_VALUE if the zone is unknown
-     */
-    public static ZoneId zone(String name) {
-        ZoneId zone = TimeZones.find(name);
-        if (zone == null) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "time zone " + Casts.quote(name) + " not recognized");
-        }
-        return zone;
-    }
-
     /** Rounds microseconds half away from zero to a number of fractional second digits. */
     static long round(long micros, int precision) {
         long unit = 1;

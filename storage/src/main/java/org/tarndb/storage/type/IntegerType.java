@@ -6,12 +6,12 @@ import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The SMALLINT, INTEGER and BIGINT types. */
+/** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {
-    IntegerType(TypeKind kind) {
+    IntegerType(TypeKind kind, int precision) {
         super(
                 kind,
-                UNSPECIFIED,
+                precision,
                 switch (kind) {
                     case SMALLINT -> Short.BYTES;
                     case INTEGER -> Integer.BYTES;
@@ -75,6 +75,23 @@ final class IntegerType extends LongType {
 
     @Override
     boolean includes(SqlType other) {
-        return other.kind().isInteger() && other.width() <= width();
+        return other.kind().isInteger() && other.width() <= width() && hasPrecisionOf(other);
+    }
+
+    @Override
+    Object constrain(Object value, boolean truncate) {
+        if (precision() == UNSPECIFIED) {
+            return value;
+        }
+        long oid = (Long) value;
+        if (oid < Integer.MIN_VALUE || oid >= 1L << Integer.SIZE) {
+            throw Numbers.outOfRange(value, this);
+        }
+        return Integer.toUnsignedLong((int) oid);
+    }
+
+    @Override
+    public String toString() {
+        return precision() == UNSPECIFIED ? super.toString() : "oid";
     }
 }

@@ -42,6 +42,12 @@ public abstract class SqlType {
     public static final SqlType JSON = of(TypeKind.JSON);
     public static final SqlType JSONB = of(TypeKind.JSONB);
     public static final SqlType UNKNOWN = of(TypeKind.UNKNOWN);
+    /** A BIGINT that is limited to 32 bits without a sign. */
+    public static final SqlType OID = of(TypeKind.BIGINT, Integer.SIZE, 0);
+
+    /** A TEXT that is truncated to 63 bytes. */
+    public static final SqlType NAME = of(TypeKind.TEXT, 63, 0);
+
     /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
     public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
 
@@ -81,7 +87,7 @@ public abstract class SqlType {
     public static SqlType of(TypeKind kind, int precision, int scale) {
         return switch (kind) {
             case BOOLEAN -> new BooleanType();
-            case SMALLINT, INTEGER, BIGINT -> new IntegerType(kind);
+            case SMALLINT, INTEGER, BIGINT -> new IntegerType(kind, precision);
             case DECIMAL -> new NumericType(precision, scale);
             case REAL, DOUBLE_PRECISION -> new FloatType(kind);
             case CHAR -> new CharType(precision);

@@ -1,5 +1,8 @@
 package org.tarndb.storage.type;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -31,6 +34,11 @@ class TextType extends SqlType {
     @Override
     Object constrain(Object value, boolean truncate) {
         String text = (String) value;
+        if (isName()) {
+            CharBuffer characters = CharBuffer.wrap(text);
+            StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(precision()), true);
+            return text.substring(0, characters.position());
+        }
         if (precision() == UNSPECIFIED || text.length() <= precision()) {
             return text;
         }
@@ -43,6 +51,15 @@ class TextType extends SqlType {
         return text.substring(0, end);
     }
 
+    private boolean isName() {
+        return kind() == TypeKind.TEXT && precision() != UNSPECIFIED;
+    }
+
+    @Override
+    public String toString() {
+        return isName() ? "name" : super.toString();
+    }
+
     static String stripPadding(String text) {
         int end = text.length();
         while (end > 0 && text.charAt(end - 1) == ' ') {
@@ -53,7 +70,7 @@ class TextType extends SqlType {
 
     @Override
     boolean includes(SqlType other) {
-        return (other.kind() == TypeKind.TEXT || other.kind() == TypeKind.VARCHAR) && hasPrecisionOf(other);
+        return (other.kind() == TypeKind.TEXT || other.kind() == TypeKind.VARCHAR) && hasPrecisionOf(other) && !isName();
     }
 
     @Override

@@ -1,44 +1,109 @@
 package org.tarndb.storage.type;
 
+import java.util.stream.Stream;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Arrays;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
-/** The time zone names that date and time input accepts. */
-final class TimeZones {
-    /** The common abbreviations of PostgreSQL's default set, grouped by offset. */
-    private static final String ABBREVIATIONS = """
+/** The names and abbreviations of time zones. Names are case-insensitive. */
+public final class TimeZones {
+    /** The common abbreviations of PostgreSQL's default set. */
+    private static final Map<String, ZoneId> ABBREVIATIONS = table("""
             -10 hst, -09 akst, -08 pst akdt, -07 mst pdt, -06 cst mdt, -05 est cdt, -04 ast edt, -03:30 nst,
             -03 adt brt, -02:30 ndt, +00 z zulu ut utc uct gmt wet, +01 cet met mez bst wat wetdst,
-            +02 cest mest mesz eet ist sast, +03 eest msk eat idt, +05 pkt, +07 ict, +08 hkt sgt awst pht, +09 jst kst,
-            +09:30 acst, +10 aest, +10:30 acdt, +11 aedt, +12 nzst, +13 nzdt""";
+            +02 cest mest mesz eet ist sast, +03 eest msk eat idt, +05 pkt, +07 ict, +08 hkt awst pht, +09 jst kst,
+            +09:30 acst, +10 aest, +10:30 acdt, +11 aedt, +12 nzst, +13 nzdt, Asia/Singapore sgt""");
+
+    /** The meanings that take precedence if the session's zone is the named region. */
+    private static final Map<String, Map<String, ZoneId>> REGIONAL_ABBREVIATIONS = Map.ofEntries(
+            Map.entry("America/Adak", table("-11 bst nst")),
+            Map.entry("America/Anchorage", table("-10 ast")),
+            Map.entry("America/Havana", table("-05 cst, -04 cdt")),
+            Map.entry("America/La_Paz", table("-03:32:36 bst")),
+            Map.entry("America/Nome", table("-11 bst nst")),
+            Map.entry("Asia/Kolkata", table("+05:30 ist")),
+            Map.entry("Asia/Macau", table("+08 cst, +09 cdt")),
+            Map.entry("Asia/Manila", table("+08 pst, +09 pdt")),
+            Map.entry("Asia/Shanghai", table("+08 cst, +09 cdt")),
+            Map.entry("Asia/Taipei", table("+08 cst, +09 cdt")),
+            Map.entry("Atlantic/Bermuda", table("-03:19:18 bst")),
+            Map.entry("Europe/Dublin", table("+01 ist")),
+            Map.entry("Europe/Moscow", table("+03:31:19 mst")));
+
+    /** The abbreviations that the tz database uses today. It names all other offsets by their digits. */
+    private static final Pattern TZ_ABBREVIATIONS = Pattern.compile(
+            "(A[CEKW]?|NZ?|[CEHIMP])[SD]T|[CEW]ES?T|MES?T|[CEW]AT|(B|Ch|J|K|S|SA)ST|GMT|UTC|HKT|PKT|MS[DK]|WI(B|T|TA)");
 
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
-    private static final Map<String, String> IDS = ids();
+    private static final Map<String, String> REGIONS = regions();
 
     private TimeZones() {}
 
-    private static Map<String, String> ids() {
+    /** Parses a list in which each entry is a zone followed by its abbreviations. */
+    private static Map<String, ZoneId> table(String text) {
+        Map<String, ZoneId> zones = new HashMap<>();
+        for (String entry : text.split(",\\s", -1)) {
+            List<String> words = List.of(entry.split(" ", -1));
+            words.subList(1, words.size()).forEach(abbreviation -> zones.put(abbreviation, ZoneId.of(words.get(0))));
+        }
+        return zones;
+    }
+
+    private static Map<String, String> regions() {
         Map<String, String> ids = new HashMap<>();
         ZoneId.getAvailableZoneIds().forEach(id -> ids.put(id.toLowerCase(Locale.ROOT), id));
-        for (String group : ABBREVIATIONS.split(",\\s", -1)) {
-            String[] words = group.split(" ", -1);
-            Arrays.stream(words).skip(1).forEach(abbreviation -> ids.put(abbreviation, words[0]));
-        }
+        ids.keySet().removeAll(List.of("utc", "uct", "zulu"));
+        ids.putAll(Map.of("est", "America/Panama", "mst", "America/Phoenix", "hst", "Pacific/Honolulu"));
         return ids;
     }
 
-    static @Nullable ZoneId find(String name) {
+    /**
+     * Looks up the zone of a session. A region takes precedence over an abbreviation, so {@code CET} has summer time.
+     * POSIX offsets, such as {@code UTC+3} or {@code +03:00}, count westward.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if the zone is unknown
+     */
+    public static ZoneId forSession(String name) {
+        String region = REGIONS.get(name.toLowerCase(Locale.ROOT));
+        return region == null ? forValue(name, ZoneOffset.UTC, 0) : ZoneId.of(region);
+    }
+
+    /**
+     * Looks up a zone that a literal or a function argument names. An abbreviation takes precedence over a region.
+     *
+     * @param epochMicros the approximate time at which the abbreviation is used
+     * @throws TarnException INVALID_PARAMETER_VALUE if the zone is unknown
+     */
+    public static ZoneId forValue(String name, ZoneId sessionZone, long epochMicros) {
+        ZoneId zone = find(name, sessionZone, epochMicros);
+        if (zone == null) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "time zone " + Casts.quote(name) + " not recognized");
+        }
+        return zone;
+    }
+
+    static @Nullable ZoneId find(String name, ZoneId sessionZone, long epochMicros) {
         String lowerCase = name.toLowerCase(Locale.ROOT);
-        String id = IDS.get(lowerCase);
-        if (id != null) {
-            return ZoneId.of(id);
+        if (ABBREVIATIONS.containsKey(lowerCase)) {
+            return abbreviated(lowerCase, sessionZone, epochMicros);
+        }
+        String region = REGIONS.get(lowerCase);
+        if (region != null) {
+            return ZoneId.of(region);
         }
         Matcher posix = POSIX.matcher(lowerCase);
         if (!posix.matches()) {
@@ -47,5 +112,58 @@ final class TimeZones {
         int sign = posix.group(1).equals("-") ? 1 : -1;
         int minutes = posix.group(3) == null ? 0 : Integer.parseInt(posix.group(3));
         return ZoneOffset.ofHoursMinutes(sign * Integer.parseInt(posix.group(2)), sign * minutes);
+    }
+
+    private static @Nullable ZoneId abbreviated(String abbreviation, ZoneId sessionZone, long epochMicros) {
+        for (Map.Entry<String, Map<String, ZoneId>> region : REGIONAL_ABBREVIATIONS.entrySet()) {
+            // Comparing the rules also recognizes the other names of a region.
+            if (region.getValue().containsKey(abbreviation)
+                    && ZoneId.of(region.getKey()).getRules().equals(sessionZone.getRules())) {
+                return region.getValue().get(abbreviation);
+            }
+        }
+        if (abbreviation.equals("msk")) {
+            ZoneId moscow = ZoneId.of("Europe/Moscow");
+            Instant time = Instant.ofEpochSecond(epochMicros / DateTimes.MICROS_PER_SECOND);
+            if (moscow.getRules().getStandardOffset(time).equals(ZoneOffset.ofHours(4))) {
+                return moscow; // From 2011 to 2014.
+            }
+        }
+        return ABBREVIATIONS.get(abbreviation);
+    }
+
+    /** Returns whether a literal contains an abbreviation whose meaning depends on the session's zone. */
+    public static boolean hasRegionalAbbreviation(String text) {
+        return Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
+                .anyMatch(word -> REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word)));
+    }
+
+    /**
+     * Returns the abbreviation of a time, which is Java's unless the tz database uses digits.
+     *
+     * @throws TarnException FEATURE_NOT_SUPPORTED if the zone's rules have changed since, because Java knows only the
+     *     current names
+     */
+    public static String abbreviation(ZonedDateTime time) {
+        ZoneRules rules = time.getZone().getRules();
+        List<ZoneOffsetTransition> transitions = rules.getTransitions();
+        if (!transitions.isEmpty() && time.toInstant().isBefore(transitions.get(0).getInstant())) {
+            return "LMT";
+        }
+        if (!rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "former abbreviations of time zone " + time.getZone() + " are not supported")
+                    .withHint("Use the pattern OF instead of TZ.");
+        }
+        String name = time.getZone().equals(ZoneOffset.UTC)
+                ? "UTC"
+                : DateTimeFormatter.ofPattern("z", Locale.US).format(time);
+        // Java also uses some of these abbreviations for other zones, such as AST for Arabia.
+        ZoneId meaning = find(name, time.getZone(), time.toEpochSecond() * DateTimes.MICROS_PER_SECOND);
+        return TZ_ABBREVIATIONS.matcher(name).matches()
+                        && (meaning == null || meaning.getRules().getOffset(time.toInstant()).equals(time.getOffset()))
+                ? name
+                : DateTimeFormatter.ofPattern("x", Locale.US).format(time);
     }
 }

@@ -26,30 +26,4 @@ public sealed interface Literal extends Expression {
 
     /** A character string, without its quotes. */
     record StringLiteral(String value, Position position) implements Literal {}
-
-    /** A binary string, such as {@code X'0aff'}. */
-    record BinaryLiteral(byte[] value, Position position) implements Literal {
-
-        public BinaryLiteral {
-            value = value.clone();
-        }
-
-        /** Returns a copy of the bytes. */
-        @Override
-        public byte[] value() {
-            return value.clone();
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof BinaryLiteral that
-                    && Arrays.equals(value, that.value)
-                    && position.equals(that.position);
-        }
-
-        @Override
-        public int hashCode() {
-            return Arrays.hashCode(value);
-        }
-    }
 }

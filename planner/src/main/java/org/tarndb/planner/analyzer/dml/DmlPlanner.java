@@ -174,7 +174,8 @@ public final class DmlPlanner {
             planner.context().privileges().add(table, Privilege.SELECT);
         }
         requirePrivilege(action);
-        return new OnConflict(new ArbiterInference(table, planner.context()).infer(clause, scope.from()), action);
+        ArbiterInference inference = new ArbiterInference(table, planner.context());
+        return new OnConflict(planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())), action);
     }
 
     private TableModify update(Update node) {

@@ -197,9 +197,11 @@ final class AlterTableExecutor {
         }
         requireNewColumn(table, node.name());
         ColumnDef column = columns.define(node, false);
-        Expr value = node.generatedAs() != null
-                ? columns.bindGenerated(node.generatedAs(), TableAlterations.withColumn(table, column, null), column)
-                : bindDefault(column);
+        if (node.generatedAs() != null) {
+            column = columns.withExpression(
+                    column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
+        }
+        Expr value = bindDefault(column);
         if (column.isGenerated() || Exprs.isVolatile(value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
             convert(column, value);
@@ -222,7 +224,7 @@ final class AlterTableExecutor {
     private Expr bindDefault(ColumnDef column) {
         return columns.bind(
                 new SqlParser().parseExpression(Objects.requireNonNullElse(column.defaultSql(), "NULL")),
-                null,
+                column.isGenerated() ? table : null,
                 column,
                 "DEFAULT expressions");
     }
@@ -253,8 +255,9 @@ final class AlterTableExecutor {
             dropGeneration(drop, column);
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
-            convert(column, columns.bindGenerated(set.value(), table, column));
-            change(column.withDefault(ddl.store(set.value(), table.name())));
+            ColumnDef changed = columns.withExpression(column, set.value(), table);
+            convert(column, bindDefault(changed));
+            change(changed);
         }
     }
 

@@ -59,7 +59,7 @@ final class ColumnDefinitions {
         this.table = table;
     }
 
-    /** Converts a column. Generation expressions are validated separately, once all columns are known. */
+    /** Converts a column. A generation expression must pass through {@link #withExpression} once all columns are known. */
     ColumnDef define(ColumnDefinition node, boolean inPrimaryKey) {
         SqlType serial =
                 node.type().array() ? null : SERIAL_TYPES.get(node.type().name().toString());
@@ -92,7 +92,7 @@ final class ColumnDefinitions {
             return withIdentity(column, node.identity());
         }
         if (node.generatedAs() != null) {
-            return column.withGeneration(Generation.STORED).withDefault(ddl.store(node.generatedAs(), table));
+            return column.withGeneration(Generation.STORED).withDefault(SqlPrinter.print(node.generatedAs()));
         }
         return node.defaultValue() == null ? column : withDefault(column, node.defaultValue());
     }
@@ -145,9 +145,11 @@ final class ColumnDefinitions {
                 .bindAssigned(value, target);
     }
 
-    /** Binds a generation expression, which must be immutable and must not use other generated columns. */
-    Expr bindGenerated(Expression value, TableDef row, ColumnDef target) {
-        Expr bound = bind(value, row, target, "column generation expressions");
+    /** Sets a generation expression, which must be immutable and must not use other generated columns. */
+    ColumnDef withExpression(ColumnDef column, Expression value, TableDef row) {
+        BindContext context = ddl.newBindContext();
+        Expr bound = new ExpressionBinder(context, RowScope.of(row, null), "column generation expressions")
+                .bindAssigned(value, column);
         for (String name : RowExpressionService.columnNames(value)) {
             if (row.ordinalOf(name) < 0
                     || row.columns().get(row.ordinalOf(name)).isGenerated()) {
@@ -160,6 +162,6 @@ final class ColumnDefinitions {
         if (Exprs.dependsOnSession(bound)) {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
-        return bound;
+        return column.withDefault(ddl.store(value, table, context));
     }
 }

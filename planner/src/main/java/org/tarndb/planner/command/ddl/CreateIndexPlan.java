@@ -77,7 +77,7 @@ final class CreateIndexPlan implements CommandPlan {
             build = OnlineBuilds.start(
                     session,
                     () -> DdlContext.names(session).requireTable(node.table()),
-                    current -> spec(current, indexName(current, session.view().catalog())));
+                    current -> spec(current, indexName(current, session.view().catalog()), session));
         } catch (TarnException e) {
             if (e.code() == ErrorCode.DUPLICATE_TABLE && skipIfExists(name, session)) {
                 return; // Another session created the index first.
@@ -112,7 +112,7 @@ final class CreateIndexPlan implements CommandPlan {
         DdlContext.run(session, ddl -> {
             TableDef table = ddl.names().requireTable(node.table());
             TableName name = indexName(table, ddl.catalog());
-            IndexSpec spec = spec(table, name);
+            IndexSpec spec = spec(table, name, session);
             if (ddl.reserve(name, node.ifNotExists())) {
                 ddl.schema().createIndex(table, spec);
             }
@@ -163,7 +163,7 @@ final class CreateIndexPlan implements CommandPlan {
         return key instanceof ColumnReference column ? column.name().last().text() : "expr";
     }
 
-    private IndexSpec spec(TableDef table, TableName name) {
-        return new IndexSpec(name.name(), new IndexShapeBuilder(table).shape(node), false, settings.toOptions());
+    private IndexSpec spec(TableDef table, TableName name, SessionControl session) {
+        return new IndexSpec(name.name(), new IndexShapeBuilder(table, session.context()).shape(node), false, settings.toOptions());
     }
 }

@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.parser.ast.expression.Expression;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -60,8 +62,9 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
 
     private void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
+        PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
         List<ColumnDef> columns =
-                TableCommands.columnsOf(ddl, planner.plan(node.query()).columns(), node.columns(), node);
+                TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }
@@ -156,7 +159,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         private final References references;
 
         QueryRewriter(DdlContext ddl, BindContext bound) {
-            super(ddl.names(), ddl.withOffsets(bound));
+            super(ddl.names(), bound.coercer()::fixedText);
             this.references = bound.references();
         }
 
@@ -166,6 +169,11 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             return name == null
                     ? table
                     : new NamedTable(qualified(name), table.asOf(), table.alias(), table.position());
+        }
+
+        @Override
+        public Expression expression(Expression expression) {
+            return super.expression(references.expand(expression));
         }
 
         @Override

@@ -55,14 +55,11 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return new NameResolver(catalog(), session.searchPath());
     }
 
+    /** Creates the context for an expression that the statement stores or evaluates. */
     BindContext newBindContext() {
-        return new BindContext(latestNames(), null, session.cancellation());
-    }
-
-    /** Returns a mapping of bound literals to text that denotes the same instant in every session. */
-    UnaryOperator<String> withOffsets(BindContext bound) {
-        return literal ->
-                bound.coercer().withOffset(literal, session.context().session().zone());
+        BindContext context = new BindContext(latestNames(), null, session.cancellation());
+        context.coercer().fixLiterals(session.context());
+        return context;
     }
 
     Catalog catalog() {
@@ -168,14 +165,13 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return true;
     }
 
-    /** Returns the SQL text to store for an expression of a table, and locks the sequences and types that it uses. */
-    String store(Expression expression, TableName table) {
-        return store(expression, table, newBindContext());
-    }
-
-    /** Stores an expression that may depend on the time zone. It must have been bound in {@code bound}. */
+    /**
+     * Returns the SQL text to store for an expression of a table, and locks the objects that it uses.
+     *
+     * @param bound the context in which the expression has been bound
+     */
     String store(Expression expression, TableName table, BindContext bound) {
-        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), withOffsets(bound));
+        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), bound.coercer()::fixedText);
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {
             if (object.name().isTemporary() && !table.isTemporary()) {

@@ -199,7 +199,7 @@ final class Dependencies {
     void rename(SchemaObject object, TableName name) {
         schema.lock(object, LockMode.EXCLUSIVE);
         if (object instanceof TableDef table) {
-            updateViews(table, schema.alterTable(table, new TableAlteration.Rename(name)));
+            renameWithUses(table, name, () -> schema.alterTable(table, new TableAlteration.Rename(name)));
             for (SequenceDef sequence : sequencesOwnedBy(table)) {
                 if (!sequence.name().schema().equals(name.schema())) {
                     rename(
@@ -208,16 +208,15 @@ final class Dependencies {
                 }
             }
         } else if (object instanceof ViewDef view) {
-            schema.replaceObject(view.withName(name));
-            updateViews(view, view.withName(name));
+            renameWithUses(view, name, () -> schema.replaceObject(view.withName(name)));
         } else if (object instanceof SequenceDef sequence) {
-            renameWithUses(sequence, sequence.withName(name));
+            renameWithUses(sequence, name, () -> schema.replaceObject(sequence.withName(name)));
         } else if (object instanceof TypeDef type) {
-            renameWithUses(type, type.withName(name));
+            renameWithUses(type, name, () -> schema.replaceObject(type.withName(name)));
         }
     }
 
-    /** Locks the tables that use a sequence or type, and returns their newest definitions. */
+    /** Locks the tables whose columns or expressions use an object, and returns their newest definitions. */
     List<TableDef> lockTablesUsing(SchemaObject object) {
         List<TableDef> tables =
                 catalog().tables().stream().filter(table -> uses(table, object)).toList();
@@ -225,10 +224,10 @@ final class Dependencies {
         return tables.stream().map(this::current).toList();
     }
 
-    private void renameWithUses(SchemaObject object, SchemaObject renamed) {
-        SqlRewriter rewriter = ObjectReferences.renaming(object, renamed.name(), catalog());
+    private void renameWithUses(SchemaObject object, TableName name, Runnable rename) {
+        SqlRewriter rewriter = ObjectReferences.renaming(object, name, catalog());
         List<TableDef> users = lockTablesUsing(object);
-        schema.replaceObject(renamed);
+        rename.run();
         users.stream()
                 .map(this::current)
                 .forEach(table -> StoredExpressions.rewrite(
@@ -236,12 +235,14 @@ final class Dependencies {
         for (ViewDef view : viewsUsing(ObjectAddress.of(object))) {
             rewrite(view, rewriter, UnaryOperator.identity());
         }
-        updateViews(object, renamed);
+        updateViews(object, Objects.requireNonNull(catalog().object(object.id())));
     }
 
     /** Renames a column of a locked table or view. */
     void renameColumn(SchemaObject relation, int ordinal, String newName) {
         ColumnDef column = relation.columns().get(ordinal);
+        viewsUsing(ObjectAddress.column(relation, column.name()))
+                .forEach(view -> RelationChange.rejectFieldSelection(view, column.name()));
         if (relation instanceof ViewDef view) {
             List<ColumnDef> columns = new ArrayList<>(view.columns());
             columns.set(ordinal, column.withName(newName));

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.function.EvaluationContext;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,9 +36,11 @@ import org.tarndb.storage.error.TarnException;
 final class IndexShapeBuilder {
 
     private final TableDef table;
+    private final EvaluationContext statement;
 
-    IndexShapeBuilder(TableDef table) {
+    IndexShapeBuilder(TableDef table, EvaluationContext statement) {
         this.table = table;
+        this.statement = statement;
     }
 
     /**
@@ -83,11 +86,10 @@ final class IndexShapeBuilder {
         if (key.expression() instanceof ColumnReference reference) {
             return new IndexColumn(ordinal(reference), key.descending(), nullsFirst);
         }
-        KeyPart.requireIndexable(new RowExpressionBinder(table, "index expression")
-                .bind(key.expression())
-                .expr()
-                .type());
-        return new IndexColumn(compile(key.expression()), key.descending(), nullsFirst);
+        RowExpressionBinder binder = new RowExpressionBinder(table, "index expression", key.expression());
+        binder.coercer().fixLiterals(statement);
+        KeyPart.requireIndexable(binder.bind().expr().type());
+        return new IndexColumn(compile(key.expression(), binder), key.descending(), nullsFirst);
     }
 
     private int ordinal(ColumnReference reference) {
@@ -123,15 +125,17 @@ final class IndexShapeBuilder {
     }
 
     private String predicate(Expression node) {
-        new RowExpressionBinder(table, "index predicate").bindCondition(node);
-        return compile(node);
+        RowExpressionBinder binder = new RowExpressionBinder(table, "index predicate", node);
+        binder.coercer().fixLiterals(statement);
+        binder.bindCondition();
+        return compile(node, binder);
     }
 
     /** Compiles an expression into the shared cache and returns its normalized text. */
-    private String compile(Expression node) {
+    private String compile(Expression node, RowExpressionBinder binder) {
         String sql = SqlPrinter.rewrite(
                 node,
-                ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns()), UnaryOperator.identity()));
+                ObjectReferences.inRowExpression(NameResolver.ofTypes(table.columns()), binder.coercer()::fixedText));
         new RowExpressionService().compile(table, sql);
         return sql;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.error.TarnException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.BuiltinTypes;
 
 /**
- * A rewriter that collects the sequences and types that SQL refers to, and writes their names with the schema. Stored
+ * A rewriter that collects the objects that the expressions in SQL refer to, and writes their names with the schema. Stored
  * SQL thus means the same under every search path.
  */
 class ObjectReferences implements SqlRewriter {
@@ -47,7 +48,7 @@ class ObjectReferences implements SqlRewriter {
         this.literals = literals;
     }
 
-    /** Returns whether a stored expression refers to a sequence or type. */
+    /** Returns whether a stored expression refers to an object. */
     static boolean uses(@Nullable String sql, SchemaObject object, Catalog catalog) {
         // Avoid parsing every expression in the database. Quotes in a name are escaped in the text.
         if (sql == null
@@ -126,7 +127,35 @@ class ObjectReferences implements SqlRewriter {
     }
 
     @Override
-    public FunctionCall call(FunctionCall call) {
+    public Expression expression(Expression expression) {
+        if (expression instanceof Cast cast
+                && !cast.type().array()
+                && cast.type().builtinName().matches("regclass|regtype")
+                && cast.operand() instanceof Literal.StringLiteral literal) {
+            return new Cast(objectName(literal, cast.type()), cast.type(), cast.position());
+        }
+        return expression instanceof FunctionCall call ? call(call) : expression;
+    }
+
+    /** Qualifies a literal of type {@code regclass} or {@code regtype} if it names a user's object. */
+    private Expression objectName(Literal.StringLiteral literal, TypeName type) {
+        boolean isType = type.builtinName().equals("regtype");
+        SchemaObject object;
+        try {
+            object = isType && BuiltinTypes.parse(literal.value()) != null
+                    ? null
+                    : find(NameResolver.parse(literal.value()));
+        } catch (TarnException e) {
+            return literal; // An OID, or a type name such as "integer[]".
+        }
+        if (object == null || isType != (object.kind() == ObjectKind.TYPE)) {
+            return literal;
+        }
+        objects.add(object);
+        return literal(nameOf(object));
+    }
+
+    private FunctionCall call(FunctionCall call) {
         if (!SEQUENCE_FUNCTIONS.contains(call.name().toString())
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {

@@ -1,5 +1,12 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -72,6 +79,25 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
                 .matcher(viewSql)
                 .find();
+    }
+
+    /** Rejects the renaming of a column that a view may select from a row value, whose field names no alias preserves. */
+    static void rejectFieldSelection(ViewDef view, String column) {
+        SqlPrinter.rewrite(new SqlParser().parse(view.sql()), new SqlRewriter() {
+            @Override
+            public Expression expression(Expression expression) {
+                if (expression instanceof FieldSelection selection
+                        && selection.field() != null
+                        && selection.field().text().equals(column)) {
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot rename column \"" + column + "\" because " + view.describe()
+                                            + " selects it from a row value")
+                            .withHint("Drop the view, rename the column, and recreate the view.");
+                }
+                return expression;
+            }
+        });
     }
 
     /** Returns a dependency of the view with the column's current name. */

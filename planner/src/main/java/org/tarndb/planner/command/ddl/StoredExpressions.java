@@ -115,8 +115,8 @@ final class StoredExpressions {
             }
             String predicate = index.shape().predicate();
             if (predicate != null) {
-                new RowExpressionBinder(changed, "index predicate")
-                        .bindCondition(new SqlParser().parseExpression(predicate));
+                new RowExpressionBinder(changed, "index predicate", new SqlParser().parseExpression(predicate))
+                        .bindCondition();
                 new RowExpressionService().compile(changed, predicate);
             }
         } catch (TarnException e) {

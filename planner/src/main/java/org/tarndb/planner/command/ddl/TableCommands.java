@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -61,9 +62,15 @@ public final class TableCommands {
         List<ColumnDef> columns = node.columns().stream()
                 .map(column -> definitions.define(
                         column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
-                .toList();
-        ConstraintSpecs specs =
-                new ConstraintSpecs(TableDef.builder(0, name).columns(columns).build(), ddl.catalog());
+                .collect(Collectors.toCollection(ArrayList::new));
+        TableDef row = TableDef.builder(0, name).columns(columns).build();
+        for (int i = 0; i < columns.size(); i++) {
+            Expression generated = node.columns().get(i).generatedAs();
+            if (generated != null) {
+                columns.set(i, definitions.withExpression(columns.get(i), generated, row));
+            }
+        }
+        ConstraintSpecs specs = new ConstraintSpecs(row, ddl.catalog());
         specs.reserveNames(constraints);
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(
@@ -81,12 +88,6 @@ public final class TableCommands {
                         validateOptions(node.options())));
         ddl.own(table);
         definitions.assignSequences(table);
-        for (int i = 0; i < columns.size(); i++) {
-            Expression generated = node.columns().get(i).generatedAs();
-            if (generated != null) {
-                definitions.bindGenerated(generated, table, columns.get(i));
-            }
-        }
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);

@@ -93,8 +93,9 @@ public final class RowAssembler {
     private static boolean fits(Object value, SqlType from, SqlType to) {
         return from.kind() == to.kind()
                 && switch (to.kind()) {
-                    case BOOLEAN, SMALLINT, INTEGER, BIGINT, DOUBLE_PRECISION, REAL, DATE, UUID -> true;
-                    case VARCHAR, TEXT ->
+                    case BOOLEAN, SMALLINT, INTEGER, DOUBLE_PRECISION, REAL, DATE, UUID -> true;
+case BIGINT, TEXT -> to.precision() == SqlType.UNSPECIFIED;
+                    case VARCHAR ->
                         to.precision() == SqlType.UNSPECIFIED || ((String) value).length() <= to.precision();
                     default -> false;
                 };

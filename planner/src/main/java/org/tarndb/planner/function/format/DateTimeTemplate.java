@@ -5,6 +5,7 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_HOUR;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_MINUTE;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
+import org.tarndb.storage.type.TimeZones;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -190,7 +191,7 @@ public final class DateTimeTemplate {
                 case "DY" -> name(token, calendar().getDayOfWeek().name().substring(0, 3), 3);
                 case "RM" ->
                     year == 0 && month == 0 ? "" : name(token, Spelling.roman(Math.floorMod(month - 1, 12) + 1), 4);
-                case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, zoneName(zoned));
+                case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, TimeZones.abbreviation(zoned));
                 case "TZH" -> offset(2).substring(0, 3);
                 case "OF" -> offset(token.padded ? 2 : 1);
                 case "FX" -> "";
@@ -204,12 +205,6 @@ public final class DateTimeTemplate {
 
         private static String name(Token token, String name, int width) {
             return Spelling.inCaseOf(token.text, name) + " ".repeat(token.padded ? width - name.length() : 0);
-        }
-
-        private static String zoneName(ZonedDateTime zoned) {
-            return zoned.getZone().equals(ZoneOffset.UTC)
-                    ? "UTC"
-                    : DateTimeFormatter.ofPattern("z", Locale.US).format(zoned);
         }
 
         private String offset(int hourDigits) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function.format;
 
+import org.tarndb.storage.type.TimeZones;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DayOfWeek;
@@ -71,7 +72,7 @@ final class TemplateParser {
     private boolean shortYear;
     private boolean westOfUtc;
     private long micros;
-    private @Nullable ZoneId namedZone;
+    private @Nullable String zoneName;
 
     TemplateParser(List<Token> tokens, String text) {
         this.text = text;
@@ -202,7 +203,8 @@ final class TemplateParser {
             index++;
         }
         try {
-            namedZone = DateTimes.zone(text.substring(start, index));
+            zoneName = text.substring(start, index);
+TimeZones.forValue(zoneName, ZoneOffset.UTC, 0);
         } catch (TarnException e) {
             throw e.wrap(ErrorCode.INVALID_DATETIME, invalidValue(token, start).primaryMessage());
         }
@@ -327,12 +329,12 @@ final class TemplateParser {
                 ? LocalTime.ofSecondOfDay(get(Field.SECOND_OF_DAY))
                 : LocalTime.of(
                         twelveHourClock ? hour % 12 + 12 * get(Field.PM) : hour, get(Field.MINUTE), get(Field.SECOND));
+        long local = DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros);
         int sign = westOfUtc ? -1 : 1;
         ZoneId zone = fields.containsKey(Field.ZONE_HOUR)
                 ? ZoneOffset.ofHoursMinutes(sign * get(Field.ZONE_HOUR), sign * get(Field.ZONE_MINUTE))
-                : Objects.requireNonNullElse(namedZone, sessionZone);
-        return DateTimes.fromLocal(
-                DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros), zone);
+                : zoneName == null ? sessionZone : TimeZones.forValue(zoneName, sessionZone, local);
+        return DateTimes.fromLocal(local, zone);
     }
 
     private TarnException invalidValue(Token token, int start) {

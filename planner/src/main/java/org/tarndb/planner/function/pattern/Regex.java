@@ -1,143 +1,293 @@
 package org.tarndb.planner.function.pattern;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
-import java.util.function.Supplier;
+import static org.tarndb.planner.function.pattern.RegexNode.UNBOUNDED;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.function.pattern.RegexTranslator.Fragment;
-import org.tarndb.planner.function.pattern.RegexTranslator.Preference;
+import org.tarndb.planner.function.pattern.RegexNode.Alternatives;
+import org.tarndb.planner.function.pattern.RegexNode.Characters;
+import org.tarndb.planner.function.pattern.RegexNode.Constraint;
+import org.tarndb.planner.function.pattern.RegexNode.Group;
+import org.tarndb.planner.function.pattern.RegexNode.Preference;
+import org.tarndb.planner.function.pattern.RegexNode.Repetition;
+import org.tarndb.planner.function.pattern.RegexNode.Sequence;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A regular expression with PostgreSQL's syntax, matched by RE2/J in linear time. Thread-safe.
+ * A regular expression with PostgreSQL's syntax and matching rules, which differ from those of Java's libraries.
+ * Thread-safe.
  *
- * <p>As in PostgreSQL, the whole match is the longest possible one, or the shortest if the first quantifier is
- * reluctant. The other quantifiers only divide that match among the groups.
+ * <p>The whole match is the longest possible one, or the shortest if the first quantifier is reluctant. It is found in
+ * linear time, and then divided among the groups: from left to right, each part takes the longest or shortest text that
+ * lets the remaining parts match.
  */
 public final class Regex {
-    /** Each thread of the automaton copies all group positions, so their number must be limited. */
-    private static final int MAX_GROUPS = 200;
+    /** The rule that assigns groups within the text that a fragment has matched. */
+    @FunctionalInterface
+    private interface Division {
+        void apply(Match match, int from, int to);
+    }
 
-    private final Pattern extent;
-    /** The pattern that assigns groups within a shortest match, or null if {@link #extent} does. */
-    private final @Nullable Pattern groups;
-
-    private Regex(Fragment translated) {
-        boolean shortest = translated.preference() == Preference.SHORTEST;
-        this.extent = shortest
-                ? Pattern.compile(translated.reluctant())
-                : Pattern.compile(translated.regex(), Pattern.LONGEST_MATCH);
-        this.groups = shortest ? Pattern.compile(translated.regex()) : null;
-        if (extent.groupCount() > MAX_GROUPS) {
-            throw RegexTranslator.tooComplex();
+    /**
+     * The part of the automaton that matches a subexpression.
+     *
+     * @param division null if the fragment assigns no groups
+     */
+    private record Fragment(
+            int first, int last, boolean shortest, @Nullable Division division) {
+        void divide(Match match, int from, int to) {
+            if (division != null) {
+                division.apply(match, from, to);
+            }
         }
+
+        int end(Match match, int from, int limit, IntPredicate allowed) {
+            return match.scanner.end(first, last, from, limit, shortest, allowed);
+        }
+
+        boolean matches(Match match, int from, int to) {
+            return end(match, from, to, end -> end == to) == to;
+        }
+    }
+
+    private final Automaton automaton = new Automaton();
+    private final int groupCount;
+    private final Fragment root;
+    private final boolean[] initials;
+    /** The number of nodes compiled, which nested counted repetitions multiply. */
+    private int size;
+
+    private Regex(RegexParser parser) {
+        this.root = compile(parser.parse(), automaton.addState(), true);
+        this.groupCount = parser.groupCount();
+        this.initials = automaton.initials(root.first, root.last);
     }
 
     /**
      * Compiles a pattern with PostgreSQL's option letters.
      *
-     * @throws TarnException INVALID_REGULAR_EXPRESSION, or FEATURE_NOT_SUPPORTED for constructs that need backtracking
+     * @throws TarnException INVALID_REGULAR_EXPRESSION, or FEATURE_NOT_SUPPORTED for constructs such as back references
      */
     public static Regex compile(String pattern, String flags) {
-        return guarded(() -> new Regex(RegexTranslator.translate(pattern, flags)));
+        return new Regex(new RegexParser(pattern, flags));
     }
 
-    /** Translates the failures of RE2/J, which recurses over the pattern both to compile and to match it. */
-    private static <T> T guarded(Supplier<T> operation) {
-        try {
-            return operation.get();
-        } catch (PatternSyntaxException e) {
-            throw RegexTranslator.invalid(e.getDescription());
-        } catch (StackOverflowError e) {
-            throw RegexTranslator.tooComplex();
+    /** Adds a node to the automaton. Its groups are ignored unless {@code captures} is true. */
+    private Fragment compile(RegexNode node, int first, boolean captures) {
+        RegexParser.checkSize(++size / 2);
+        if (node instanceof Characters characters) {
+            return new Fragment(first, automaton.extend(first, characters.members(), null), false, null);
         }
+        if (node instanceof Constraint constraint) {
+            return new Fragment(first, automaton.extend(first, null, constraint.condition()), false, null);
+        }
+        boolean divides = captures && node.hasGroups();
+        if (node instanceof Group group) {
+            Fragment body = compile(group.body(), first, captures);
+            return new Fragment(first, body.last, body.shortest, (match, from, to) -> {
+                match.starts[group.number()] = from;
+                match.ends[group.number()] = to;
+                body.divide(match, from, to);
+            });
+        }
+        if (node instanceof Alternatives alternatives) {
+            return alternatives(alternatives, first, divides);
+        }
+        if (node instanceof Repetition repetition) {
+            return divides && repetition.min() > 0
+                    ? withLastIteration(repetition, first)
+                    : repetition(repetition, first, divides);
+        }
+        List<Fragment> parts = new ArrayList<>();
+        int last = first;
+        for (RegexNode item : divides ? segments(node.children()) : node.children()) {
+            parts.add(compile(item, last, divides));
+            last = parts.get(parts.size() - 1).last;
+        }
+        return new Fragment(first, last, prefersShortest(node), divides ? concatenation(parts) : null);
+    }
+
+    private static boolean prefersShortest(RegexNode node) {
+        return node.preference() == Preference.SHORTEST;
+    }
+
+    /** Combines each run of items that have no groups and no conflicting preferences, because it is matched as a unit. */
+    private static List<RegexNode> segments(List<RegexNode> items) {
+        List<RegexNode> segments = new ArrayList<>();
+        int start = 0;
+        boolean longest = false;
+        boolean shortest = false;
+        for (int i = 0; i < items.size(); i++) {
+            RegexNode item = items.get(i);
+            longest |= item.contains(Preference.LONGEST);
+            shortest |= item.contains(Preference.SHORTEST);
+            if (item.hasGroups() || (longest && shortest)) {
+                if (start < i) {
+                    segments.add(new Sequence(items.subList(start, i)));
+                }
+                segments.add(item);
+                start = i + 1;
+                longest = false;
+                shortest = false;
+            }
+        }
+        if (start < items.size()) {
+            segments.add(new Sequence(items.subList(start, items.size())));
+        }
+        return segments;
+    }
+
+    private static Division concatenation(List<Fragment> parts) {
+        Fragment tail = parts.get(parts.size() - 1);
+        return (match, from, to) -> {
+            int start = from;
+            for (Fragment part : parts.subList(0, parts.size() - 1)) {
+                int end = part.end(match, start, to, match.scanner.starts(part.last, tail.last, start, to));
+                part.divide(match, start, end);
+                start = end;
+            }
+            tail.divide(match, start, to);
+        };
+    }
+
+    private Fragment alternatives(Alternatives node, int first, boolean divides) {
+        int last = automaton.addState();
+        List<Fragment> branches = new ArrayList<>();
+        for (RegexNode branch : node.branches()) {
+            branches.add(compile(branch, automaton.extend(first), divides));
+            automaton.link(branches.get(branches.size() - 1).last, last);
+        }
+        Division division = (match, from, to) -> branches.stream()
+                .filter(branch -> branch.matches(match, from, to))
+                .findFirst()
+                .orElseThrow()
+                .divide(match, from, to);
+        return new Fragment(first, last, false, divides ? division : null);
+    }
+
+    /** Compiles {@code x{m,n}} as {@code x{m-1,n-1}x}, in which only the last {@code x} assigns groups. */
+    private Fragment withLastIteration(Repetition node, int first) {
+        int max = node.max() == UNBOUNDED ? UNBOUNDED : node.max() - 1;
+        Fragment head = repetition(new Repetition(node.body(), node.min() - 1, max, node.quantifier()), first, false);
+        Fragment tail = compile(node.body(), head.last, true);
+        return new Fragment(first, tail.last, head.shortest, concatenation(List.of(head, tail)));
+    }
+
+    /** Compiles a repetition as a chain of copies of its body, the last of which loops if there is no maximum. */
+    private Fragment repetition(Repetition node, int first, boolean divides) {
+        boolean loops = node.max() == UNBOUNDED;
+        int last = automaton.addState();
+        List<Fragment> copies = new ArrayList<>();
+        List<Integer> continuations = new ArrayList<>();
+        int state = first;
+        for (int i = 0; i < (loops ? Math.max(node.min(), 1) : node.max()); i++) {
+            if (i >= node.min()) {
+                automaton.link(state, last);
+            }
+            copies.add(compile(node.body(), automaton.extend(state), divides && i == 0));
+            state = automaton.extend(copies.get(i).last);
+            // A fragment cannot start at the state itself, to which the loop returns.
+            continuations.add(automaton.addState());
+            automaton.link(continuations.get(i), state);
+        }
+        if (loops) {
+            automaton.link(state, copies.get(copies.size() - 1).first);
+        }
+        automaton.link(state, last);
+        return new Fragment(
+                first, last, prefersShortest(node), divides ? iteration(copies.get(0), continuations, last) : null);
+    }
+
+    /**
+     * Returns the division of an optional repetition into nonempty iterations, the last of which assigns the groups.
+     *
+     * @param continuations the state after each iteration; the last one also applies to any further iterations
+     */
+    private static Division iteration(Fragment body, List<Integer> continuations, int last) {
+        return (match, from, to) -> {
+            if (from == to && (body.shortest || !body.matches(match, from, to))) {
+                return;
+            }
+            int start = from;
+            IntPredicate completes = position -> false;
+            for (int i = 0, end = from; end < to; i++) {
+                if (i < continuations.size()) {
+                    completes = match.scanner.starts(continuations.get(i), last, end, to);
+                }
+                int previous = end;
+                start = end;
+                end = body.end(match, start, to, completes.and(position -> position > previous));
+            }
+            body.divide(match, start, to);
+        };
     }
 
     /** Returns whether the text contains a match. {@code poll} is called regularly and throws to stop the search. */
     public boolean occursIn(String text, Runnable poll) {
-        return guarded(() -> extent.matcher(new PolledText(text, poll)).find());
+        return automaton.new Scanner(text, poll).search(root.first, root.last, 0, true, initials) != null;
     }
 
     /** Returns the first match at or after a UTF-16 offset, or null. */
     public @Nullable Match find(String text, int from, Runnable poll) {
-        Matcher matcher = extent.matcher(new PolledText(text, poll));
-        if (from > text.length() || !guarded(() -> matcher.find(from))) {
-            return null;
-        }
-        return guarded(() -> {
-            Matcher inner = groups == null ? null : groups.matcher(new PolledText(matcher.group(), poll));
-            return inner != null && inner.matches()
-                    ? new Match(text, inner, matcher.start(), poll)
-                    : new Match(text, matcher, 0, poll);
-        });
+        return from > text.length() ? null : find(automaton.new Scanner(text, poll), from);
     }
 
-    /** The positions of a match and its groups, as UTF-16 offsets. Group 0 is the whole match. */
-    public final class Match {
-        private final String text;
-        private final Runnable poll;
-        private final int[] starts;
-        private final int[] ends;
+    private @Nullable Match find(Automaton.Scanner scanner, int from) {
+        int[] extent = scanner.search(root.first, root.last, from, root.shortest, initials);
+        return extent == null ? null : new Match(scanner, extent[0], extent[1]);
+    }
 
-        private Match(String text, Matcher matcher, int offset, Runnable poll) {
-            this.text = text;
-            this.poll = poll;
-            this.starts = new int[matcher.groupCount() + 1];
-            this.ends = new int[starts.length];
-            for (int group = 0; group < starts.length; group++) {
-                starts[group] = matcher.start(group) < 0 ? -1 : offset + matcher.start(group);
-                ends[group] = offset + matcher.end(group);
-            }
+    /** The positions of a match and its groups, as UTF-16 offsets. Group 0 is the whole match. Not thread-safe. */
+    public final class Match {
+        private final Automaton.Scanner scanner;
+        private final int[] starts = new int[groupCount + 1];
+        private final int[] ends = new int[groupCount + 1];
+        private boolean divided;
+
+        private Match(Automaton.Scanner scanner, int start, int end) {
+            this.scanner = scanner;
+            Arrays.fill(starts, -1);
+            starts[0] = start;
+            ends[0] = end;
         }
 
         public int groupCount() {
-            return starts.length - 1;
+            return groupCount;
         }
 
         public int start(int group) {
+            divideFor(group);
             return starts[group];
         }
 
         public int end(int group) {
+            divideFor(group);
             return ends[group];
+        }
+
+        private void divideFor(int group) {
+            if (group > 0 && !divided) {
+                root.divide(this, starts[0], ends[0]);
+                divided = true;
+            }
         }
 
         /** Returns the text of a group, or null if it does not exist or did not take part in the match. */
         public @Nullable String group(int group) {
-            return group > groupCount() || starts[group] < 0 ? null : text.substring(starts[group], ends[group]);
+            return group > groupCount || start(group) < 0 ? null : scanner.text().substring(start(group), end(group));
         }
 
         /** Returns the following match, or null. */
         public @Nullable Match next() {
+            String text = scanner.text();
             int end = end(0);
             if (end > start(0)) {
-                return find(text, end, poll);
+                return find(scanner, end);
             }
-            return end == text.length() ? null : find(text, text.offsetByCodePoints(end, 1), poll);
-        }
-    }
-
-    private record PolledText(String text, Runnable poll) implements CharSequence {
-        @Override
-        public int length() {
-            return text.length();
-        }
-
-        @Override
-        public char charAt(int index) {
-            poll.run();
-            return text.charAt(index);
-        }
-
-        @Override
-        public CharSequence subSequence(int start, int end) {
-            return text.substring(start, end);
-        }
-
-        @Override
-        public String toString() {
-            return text;
+            return end == text.length() ? null : find(scanner, text.offsetByCodePoints(end, 1));
         }
     }
 }

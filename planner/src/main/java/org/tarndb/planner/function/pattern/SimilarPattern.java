@@ -13,7 +13,7 @@ public final class SimilarPattern {
 
     /** Translates a pattern. {@code escape} is a code point, or -1 for none. */
     public static String toRegex(String pattern, int escape) {
-        RegexTranslator.checkSize(pattern.length());
+        RegexParser.checkSize(pattern.length());
         StringBuilder regex = new StringBuilder("^(?:");
         int separators = 0;
         int listStart = -1;

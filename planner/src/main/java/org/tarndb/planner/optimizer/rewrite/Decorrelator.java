@@ -1,5 +1,10 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.AnyElement;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -157,6 +162,10 @@ public final class Decorrelator {
                 || calls.stream().anyMatch(call -> !call.order().isEmpty())) {
             return null;
         }
+        // The join also computes groups that no outer row uses, so these must not raise errors.
+        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.contains(input.rel, Decorrelator::canFail)) {
+            return null;
+        }
         ImmutableBitSet keys = input.conditionColumns();
         RelNode join = Rels.join(
                 correlate.getLeft(),
@@ -174,6 +183,36 @@ public final class Decorrelator {
                     });
         }
         return Rels.project(join, values);
+    }
+
+    private static boolean canFail(AggregateCall call) {
+        return switch (call.function()) {
+            case COUNT, COUNT_STAR, REGR_COUNT, MIN, MAX, EVERY, ANY -> false;
+            case SUM, AVG -> !call.type().kind().isInteger() && call.type().kind() != TypeKind.DECIMAL;
+            default -> true;
+        };
+    }
+
+    /** Returns whether one node of an expression might fail for some rows but not for others. */
+    private static boolean canFail(Expr node) {
+        if (!Exprs.usesColumns(node)) {
+            return false;
+        }
+        if (node instanceof CastExpr cast) {
+            SqlType from = cast.operand().type();
+            return !Casts.isIdentity(from, cast.type())
+                    && !(from.kind().isInteger() && cast.type().equals(SqlType.NUMERIC));
+        }
+        if (!(node instanceof Call call)) {
+            return node instanceof Subquery || node instanceof AnyElement;
+        }
+        if (!(call.function() instanceof Intrinsic operator)) {
+            return !(call.function().sqlName().matches("!?~~\\*?") && call.arguments().get(1) instanceof Literal);
+        }
+        // Exact arithmetic overflows only beyond 131,072 digits.
+        return call.type().kind() == TypeKind.DECIMAL
+                ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
+                : call.type().kind() != TypeKind.BOOLEAN;
     }
 
     /** Returns whether a condition selects one group of a column. */

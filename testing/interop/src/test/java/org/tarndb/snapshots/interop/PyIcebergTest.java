@@ -31,7 +31,7 @@ class PyIcebergTest {
             sql.run("""
                     CREATE TABLE t (id BIGINT PRIMARY KEY, flag BOOLEAN, ratio DOUBLE PRECISION, price DECIMAL(20, 2),
                         name VARCHAR(10), payload VARBINARY(4), born DATE, alarm TIME(6), seen TIMESTAMP(6))""", """
-                    INSERT INTO t VALUES (1, TRUE, 0.25, -123456789012345678.90, 'Zoë', X'00FF', DATE '1969-12-31',
+                    INSERT INTO t VALUES (1, TRUE, 0.25, -123456789012345678.90, 'Zoë', '\\x00FF', DATE '1969-12-31',
                         TIME '23:59:59.000001', TIMESTAMP '2024-02-29 12:00:00.123456')""", "INSERT INTO t (id) VALUES (2)", "PUBLISH TABLE t TO '" + directory.resolve("t") + "'");
         }
         assertEquals(
