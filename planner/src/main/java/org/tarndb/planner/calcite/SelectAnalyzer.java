@@ -48,6 +48,7 @@ final class SelectAnalyzer {
                 select.qualify(),
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
+        calls.beginKeys();
         Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = keys == null ? implicitGrouping() : keys;
