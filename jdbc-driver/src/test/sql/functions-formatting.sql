@@ -214,3 +214,8 @@ SELECT to_timestamp('2024 1 2', 'YYYY MM MM');
 --> ERROR 22007
 SELECT to_timestamp('99999999999', 'YYYY');
 --> ERROR 22008
+SELECT to_char(n * INTERVAL '1 month 1 day 0.001 s', 'Q|DD|DDD|MS|US') FROM (VALUES (-5), (-1), (0), (4)) v (n);
+--> -1|-5|-155|-05|-05000
+--> 1|-1|-31|-01|-01000
+--> 2|04|124|004|004000
+--> |00|000|000|000000

@@ -132,3 +132,5 @@ SELECT regexp_replace('one, two', '\m', '<', 'g'), regexp_replace('one, two', '\
 --> <one, <two|one> two>
 SELECT regexp_replace('café olé' COLLATE pg_c_utf8, '\y', '|', 'g'), 'éa' COLLATE pg_c_utf8 ~ '\ma';
 --> |café| |olé||false
+SELECT 'aaa' ~ '(?x)^a{ 1 , 3 }$';
+--> true

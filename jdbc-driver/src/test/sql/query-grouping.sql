@@ -259,3 +259,6 @@ SELECT 1 AS k, lag(n, 1) OVER (ORDER BY n), grouping(1), generate_series(1, 1) F
 --> NULL|NULL|1|1
 --> NULL|1|1|1
 --> 1|2|0|1
+SELECT 2 + 0 AS k, 2 + 0 AS k, rank() OVER (ORDER BY 2 + 0) FROM pair GROUP BY ROLLUP (k) ORDER BY k;
+--> 2|2|1
+--> NULL|2|2

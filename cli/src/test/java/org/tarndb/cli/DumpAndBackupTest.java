@@ -83,6 +83,21 @@ class DumpAndBackupTest {
     }
 
     @Test
+    void dumpKeepsValuesOfLiterals() {
+        csv("""
+                SET TIME ZONE 'Asia/Seoul';
+                CREATE TABLE t (o oid, n name, at timestamptz DEFAULT '2026-04-01', since timestamptz DEFAULT 'now');
+                CREATE UNIQUE INDEX ON t (o) WHERE at >= '2026-04-01';
+                INSERT INTO t (o) VALUES (1)""", path("a"));
+        assertEquals(
+                "o,n,at,same\n4294967295,63,2026-03-31 15:00:00,t\n",
+                csv(dump(new StringWriter(), path("a")) + """
+                        INSERT INTO t (o, n) VALUES (1, ''), (-1, repeat('a', 70)) ON CONFLICT DO NOTHING
+                        RETURNING o, length(n) n, at AT TIME ZONE 'UTC' AS at, since = (SELECT since FROM t) same""",
+                        path("b")));
+    }
+
+    @Test
     void dumpReadsOneSnapshot() {
         csv(
                 "CREATE TABLE a (n int); CREATE TABLE b (n int); INSERT INTO a VALUES (1); INSERT INTO b VALUES (1)",

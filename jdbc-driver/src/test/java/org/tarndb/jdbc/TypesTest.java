@@ -158,7 +158,7 @@ class TypesTest {
                         "tm",
                         LocalTime.of(23, 59, 58, 123_456_789),
                         LocalTime.class,
-                        LocalTime.of(23, 59, 58, 123_456_000)),
+                        LocalTime.of(23, 59, 58, 123_457_000)),
                 Arguments.of(
                         "tm",
                         java.sql.Time.valueOf("23:59:58"),

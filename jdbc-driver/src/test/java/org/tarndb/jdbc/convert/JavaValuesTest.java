@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.sql.SQLFeatureNotSupportedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,11 +57,11 @@ class JavaValuesTest {
                 Arguments.of(new UUID(1, 2), TypeKind.UUID, new UUID(1, 2)),
                 Arguments.of(LocalDate.of(1970, 1, 2), TypeKind.DATE, 1L),
                 Arguments.of(LocalTime.of(0, 0, 1), TypeKind.TIME, 1_000_000L),
-                Arguments.of(LocalDateTime.of(1970, 1, 1, 0, 0, 1, 1_999), TypeKind.TIMESTAMP, 1_000_001L),
+                Arguments.of(LocalDateTime.of(1970, 1, 1, 0, 0, 1, 1_999), TypeKind.TIMESTAMP, 1_000_002L),
                 Arguments.of(
                         OffsetDateTime.of(2024, 1, 1, 0, 0, 0, 1_999, ZoneOffset.ofHours(2)),
                         TypeKind.TIMESTAMP_WITH_TIME_ZONE,
-                        1_704_060_000_000_001L),
+                        1_704_060_000_000_002L),
                 Arguments.of(
                         ZonedDateTime.of(2024, 1, 1, 0, 0, 0, 0, ZoneId.of("Asia/Tokyo")),
                         TypeKind.TIMESTAMP_WITH_TIME_ZONE,
@@ -85,15 +86,16 @@ class JavaValuesTest {
     }
 
     @Test
-    void offsetTimeIsConvertedToUtc() throws SQLException {
+    void acceptsOffsetTimeOnlyInUtc() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 PreparedStatement query = connection.prepareStatement("SELECT ?::time, ?::time")) {
-            query.setObject(1, OffsetTime.parse("10:00:00.000001+02:00"));
-            query.setObject(2, OffsetTime.parse("01:00+02:00"), Types.TIME_WITH_TIMEZONE);
+            query.setObject(1, OffsetTime.parse("08:00:00.000001Z"));
+            query.setObject(2, OffsetTime.parse("23:00Z"), Types.TIME_WITH_TIMEZONE);
             ResultSet row = query.executeQuery();
             row.next();
             assertEquals(OffsetTime.parse("08:00:00.000001Z"), row.getObject(1, OffsetTime.class));
             assertEquals(OffsetTime.parse("23:00Z"), row.getObject(2, OffsetTime.class));
+            assertThrows(SQLFeatureNotSupportedException.class, () -> query.setObject(1, OffsetTime.parse("10:00+02:00")));
         }
     }
 

@@ -59,10 +59,14 @@ final class SelectList {
         return Objects.requireNonNull(constantKeys.get(index));
     }
 
+    private Expr asWritten(int index) {
+        return constantKeys.getOrDefault(index, columns.get(index).expr());
+    }
+
     /** Returns the index of the first item that was written as the given expression, or -1. */
     private int itemEqualTo(Expr expr) {
         return IntStream.range(0, columns.size())
-                .filter(i -> constantKeys.getOrDefault(i, columns.get(i).expr()).equals(expr))
+                .filter(i -> asWritten(i).equals(expr))
                 .findFirst()
                 .orElse(-1);
     }
@@ -99,11 +103,10 @@ final class SelectList {
         int found = -1;
         for (int i = 0; i < columns.size(); i++) {
             if (columns.get(i).label().equals(label.text())) {
-                if (found >= 0
-                        && !columns.get(found).expr().equals(columns.get(i).expr())) {
+                if (found >= 0 && !asWritten(found).equals(asWritten(i))) {
                     throw errorAt(label, ErrorCode.AMBIGUOUS_COLUMN, clause + " \"" + label + "\" is ambiguous");
                 }
-                found = i;
+                found = found < 0 ? i : found;
             }
         }
         return found;

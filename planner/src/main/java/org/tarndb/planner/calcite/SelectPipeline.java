@@ -57,6 +57,11 @@ final class SelectPipeline {
         return column != null ? column : Exprs.mapChildren(expr, this::resolve);
     }
 
+    /** Resolves a window's key, which denotes a constant grouping key if it equals one. */
+    private Expr resolveKey(Expr key) {
+        return resolve(computed.containsKey(Grouping.output(key)) ? Grouping.output(key) : key);
+    }
+
     void filter(Expr condition) {
         rel = environment.subqueries().filter(rel, resolve(condition));
     }
@@ -145,7 +150,7 @@ private void setColumn(Expr expr, int index, boolean nullable) {
         List<OrderKey> keys = new ArrayList<>();
 window.partition().forEach(key -> keys.add(new OrderKey(key, false, false)));
 keys.addAll(window.order());
-keys.replaceAll(key -> new OrderKey(evaluateOnce(resolve(key.expr())), key.descending(), key.nullsFirst()));
+keys.replaceAll(key -> new OrderKey(evaluateOnce(resolveKey(key.expr())), key.descending(), key.nullsFirst()));
 if (bound.stream().anyMatch(BoundCall::isVolatile)) { // Arguments are evaluated in the window's order.
 Projection unsorted = new Projection();
 unsorted.addAll(Rels.columns(rel));

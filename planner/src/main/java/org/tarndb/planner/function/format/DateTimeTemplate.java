@@ -137,8 +137,15 @@ public final class DateTimeTemplate {
             @Nullable ZonedDateTime zoned) {
         String digits(Token token) {
             if (token.isFraction()) {
-                return Spelling.zeroPadded(
-                        time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width()), token.width());
+                long fraction = time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width());
+                return Spelling.zeroPadded(fraction, token.width() - (fraction < 0 ? 1 : 0));
+            }
+            if (token.keyword.equals("Q") && month == 0) {
+                return "";
+            }
+            if (token.keyword.startsWith("DD") && number(token) < 0) {
+                // As in a fraction, the sign of an interval's days takes the place of a digit.
+                return Spelling.zeroPadded(number(token), token.padded ? token.width() - 1 : 1);
             }
             return token.keyword.equals("Y,YYY")
                     ? year / 1000 + "," + Spelling.zeroPadded(year % 1000, 3)
@@ -158,7 +165,7 @@ public final class DateTimeTemplate {
                 case "IYYY", "IYY", "IY", "I" ->
                     lastDigits(yearOfEra(calendar().get(IsoFields.WEEK_BASED_YEAR)), token);
                 case "CC" -> date == null ? year / 100 : (year + 99L) / 100 * (date.getYear() > 0 ? 1 : -1);
-                case "Q" -> (month + 2) / 3;
+                case "Q" -> (month - 1) / 3 + 1;
                 case "MM" -> month;
                 case "WW" -> (dayOfYear - 1) / 7 + 1;
                 case "W" -> (day - 1L) / 7 + 1;

@@ -190,7 +190,19 @@ final class RegexParser {
     }
 
     private boolean atQuantifier() {
-        return "*+?".indexOf(peek(0)) >= 0 || (peek(0) == '{' && isDigit(peek(1)));
+        int digit = 1;
+        while (expanded && Character.isWhitespace(peek(digit))) {
+            digit++;
+        }
+        return "*+?".indexOf(peek(0)) >= 0 || (peek(0) == '{' && isDigit(peek(digit)));
+    }
+
+    /** Reads one bound of a counted repetition, which may be absent. */
+    private int bound() {
+        skipComments();
+        int bound = peek(0) == '}' ? RegexNode.UNBOUNDED : number(10, 1, 4);
+        skipComments();
+        return bound;
     }
 
     private RegexNode quantified(RegexNode atom) {
@@ -203,9 +215,9 @@ final class RegexParser {
         int max = symbol == '?' ? 1 : RegexNode.UNBOUNDED;
         boolean fixed = false;
         if (symbol == '{') {
-            min = number(10, 1, 4);
+            min = bound();
             fixed = !accept(",");
-            max = fixed ? min : peek(0) == '}' ? RegexNode.UNBOUNDED : number(10, 1, 4);
+            max = fixed ? min : bound();
             if (!accept("}") || (max != RegexNode.UNBOUNDED && min > max) || Math.max(min, max) > MAX_REPETITIONS) {
                 throw invalid("invalid repetition count(s)");
             }
