@@ -93,8 +93,7 @@ class DumpAndBackupTest {
                 "o,n,at,same\n4294967295,63,2026-03-31 15:00:00,t\n",
                 csv(dump(new StringWriter(), path("a")) + """
                         INSERT INTO t (o, n) VALUES (1, ''), (-1, repeat('a', 70)) ON CONFLICT DO NOTHING
-                        RETURNING o, length(n) n, at AT TIME ZONE 'UTC' AS at, since = (SELECT since FROM t) same""",
-                        path("b")));
+                        RETURNING o, length(n) n, at AT TIME ZONE 'UTC' AS at, since = (SELECT since FROM t) same""", path("b")));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.tarndb.jdbc;
 
-import org.tarndb.storage.type.TypeKind;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -42,6 +41,7 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
@@ -119,7 +119,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     protected Outcome run() throws SQLException {
         requireOpen();
         requireAllSet();
-        startExecution(); return executePrepared(prepared, parameters);
+        startExecution();
+        return executePrepared(prepared, parameters);
     }
 
     @Override

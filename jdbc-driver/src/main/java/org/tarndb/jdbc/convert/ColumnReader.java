@@ -79,7 +79,11 @@ public final class ColumnReader {
                 Map.entry(LocalTime.class, ColumnReader::readTime),
                 Map.entry(OffsetTime.class, ColumnReader::readOffsetTime),
                 Map.entry(LocalDateTime.class, ColumnReader::readTimestamp),
-                Map.entry(OffsetDateTime.class, (reader, rows, column) -> reader.kind == TypeKind.TIMESTAMP ? reader.readOffsetDateTime(rows, column, ZoneOffset.UTC) : reader.readOffsetDateTime(rows, column)),
+                Map.entry(
+                        OffsetDateTime.class,
+                        (reader, rows, column) -> reader.kind == TypeKind.TIMESTAMP
+                                ? reader.readOffsetDateTime(rows, column, ZoneOffset.UTC)
+                                : reader.readOffsetDateTime(rows, column)),
                 Map.entry(
                         ZonedDateTime.class,
                         (reader, rows, column) ->
@@ -91,7 +95,10 @@ public final class ColumnReader {
                 Map.entry(Date.class, (reader, rows, column) -> reader.readSqlDate(rows, column, null)),
                 Map.entry(Time.class, (reader, rows, column) -> reader.readSqlTime(rows, column, null)),
                 Map.entry(Timestamp.class, (reader, rows, column) -> reader.readSqlTimestamp(rows, column, null)),
-                Map.entry(java.util.Date.class, (reader, rows, column) -> new java.util.Date(reader.readSqlTimestamp(rows, column, null).getTime())),
+                Map.entry(
+                        java.util.Date.class,
+                        (reader, rows, column) -> new java.util.Date(
+                                reader.readSqlTimestamp(rows, column, null).getTime())),
                 Map.entry(Calendar.class, ColumnReader::readCalendar),
                 Map.entry(Clob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
                 Map.entry(NClob.class, (reader, rows, column) -> new TextLob(reader.readString(rows, column))),
@@ -275,8 +282,7 @@ public final class ColumnReader {
     /** Reads a timestamp with an offset. An instant is returned in UTC, and a local value in the JVM's time zone. */
     public OffsetDateTime readOffsetDateTime(Rows rows, int column) throws SQLException {
         return switch (kind) {
-            case TIMESTAMP_WITH_TIME_ZONE ->
-readOffsetDateTime(rows, column, ZoneOffset.UTC);
+            case TIMESTAMP_WITH_TIME_ZONE -> readOffsetDateTime(rows, column, ZoneOffset.UTC);
             case DATE ->
                 readDate(rows, column).atStartOfDay(ZoneId.systemDefault()).toOffsetDateTime();
             case TIMESTAMP ->

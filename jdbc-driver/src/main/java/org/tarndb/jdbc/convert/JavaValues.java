@@ -3,7 +3,6 @@ package org.tarndb.jdbc.convert;
 import static java.lang.reflect.Array.get;
 import static java.lang.reflect.Array.getLength;
 
-import java.time.temporal.ChronoUnit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -28,6 +27,8 @@ import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
@@ -167,7 +168,8 @@ public final class JavaValues {
      *
      * @param declared the type that the setter stands for: DATE, TIME, TIMESTAMP or TIMESTAMP WITH TIME ZONE
      */
-    public static SqlValue ofLegacy(java.util.Date value, @Nullable Calendar calendar, TypeKind declared, TypeKind expected)
+    public static SqlValue ofLegacy(
+            java.util.Date value, @Nullable Calendar calendar, TypeKind declared, TypeKind expected)
             throws SQLException {
         boolean adapts = declared == TypeKind.TIMESTAMP
                 ? expected.isDateTime() || expected == TypeKind.TIME
@@ -190,14 +192,17 @@ public final class JavaValues {
 
     /** Returns the type that the class of a value stands for. */
     public static TypeKind kindOf(java.util.Date value) {
-        return value instanceof java.sql.Date ? TypeKind.DATE : value instanceof Time ? TypeKind.TIME : TypeKind.TIMESTAMP;
+        return value instanceof java.sql.Date
+                ? TypeKind.DATE
+                : value instanceof Time ? TypeKind.TIME : TypeKind.TIMESTAMP;
     }
 
     /** Rounds to microseconds, which may change the date. */
     private static Timestamp round(Timestamp value) {
         return value.getNanos() % NANOS_PER_MICRO == 0
                 ? value
-                : Timestamp.from(value.toInstant().plusNanos(NANOS_PER_MICRO / 2).truncatedTo(ChronoUnit.MICROS));
+                : Timestamp.from(
+                        value.toInstant().plusNanos(NANOS_PER_MICRO / 2).truncatedTo(ChronoUnit.MICROS));
     }
 
     private static SqlValue ofDate(LocalDate date) {
@@ -224,7 +229,7 @@ public final class JavaValues {
     }
 
     private static long toMicros(Instant instant) {
-        long carry = instant.getNano() % NANOS_PER_MICRO / (NANOS_PER_MICRO / 2);
+        long carry = instant.get(ChronoField.NANO_OF_SECOND) % NANOS_PER_MICRO / (NANOS_PER_MICRO / 2);
         return DateTimes.checkMicros(DateTimes.toMicros(instant) + carry);
     }
 

@@ -1,13 +1,9 @@
 package org.tarndb.jdbc.convert;
 
-import java.time.DateTimeException;
-import java.util.SimpleTimeZone;
-import java.util.TimeZone;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import java.sql.Date;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -15,7 +11,11 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
+import java.util.SimpleTimeZone;
+import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * Conversions between {@code java.time} and the older date classes of {@code java.sql}.
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * PostgreSQL's driver, these conversions preserve the fields and the offset rather than the instant, and use only the time
  * zone of a {@link Calendar}. A null calendar means the JVM's zone. A local time that the zone skips moves forward.
  */
+@SuppressWarnings("JavaUtilDate") // JDBC requires these classes.
 final class LegacyDates {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int MILLIS_PER_SECOND = 1000;
@@ -57,7 +58,8 @@ final class LegacyDates {
 
     static OffsetDateTime toOffsetDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
         int offsetMillis = zoneOf(calendar).getOffset(dateTime.getTime());
-        return toLocalDateTime(dateTime, calendar).atOffset(ZoneOffset.ofTotalSeconds(offsetMillis / MILLIS_PER_SECOND));
+        return toLocalDateTime(dateTime, calendar)
+                .atOffset(ZoneOffset.ofTotalSeconds(offsetMillis / MILLIS_PER_SECOND));
     }
 
     /** Returns the start of the day. */

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import java.sql.SQLFeatureNotSupportedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +15,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -95,7 +95,8 @@ class JavaValuesTest {
             row.next();
             assertEquals(OffsetTime.parse("08:00:00.000001Z"), row.getObject(1, OffsetTime.class));
             assertEquals(OffsetTime.parse("23:00Z"), row.getObject(2, OffsetTime.class));
-            assertThrows(SQLFeatureNotSupportedException.class, () -> query.setObject(1, OffsetTime.parse("10:00+02:00")));
+            assertThrows(
+                    SQLFeatureNotSupportedException.class, () -> query.setObject(1, OffsetTime.parse("10:00+02:00")));
         }
     }
 

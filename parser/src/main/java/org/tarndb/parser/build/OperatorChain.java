@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.grammar.TarnParser.FunctionCallContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +40,7 @@ import org.tarndb.parser.grammar.TarnParser.CastOperationContext;
 import org.tarndb.parser.grammar.TarnParser.CollateClauseContext;
 import org.tarndb.parser.grammar.TarnParser.DistinctTestContext;
 import org.tarndb.parser.grammar.TarnParser.EscapeClauseContext;
+import org.tarndb.parser.grammar.TarnParser.FunctionCallContext;
 import org.tarndb.parser.grammar.TarnParser.InTestContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperationContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperatorContext;

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;

@@ -2,8 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.storage.type.TypeKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -15,6 +13,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
@@ -25,6 +24,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
 public final class BindContext {
@@ -37,7 +37,8 @@ public final class BindContext {
     public static final int MAX_COLUMNS = 10_000;
 
     /** The volatile functions that change nothing, apart from the random ones. */
-    private static final Set<String> OBSERVING_FUNCTIONS = Set.of("clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
+    private static final Set<String> OBSERVING_FUNCTIONS = Set.of(
+            "clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
 
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
     private static final Set<String> EXTENSION_FUNCTIONS =
@@ -205,13 +206,14 @@ public final class BindContext {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
-                Coercer.requireSameFields(arguments.get(i).type(), call.argumentTypes().get(i));
+                Coercer.requireSameFields(
+                        arguments.get(i).type(), call.argumentTypes().get(i));
             }
         }
         if (call.function().volatility() == Volatility.VOLATILE) {
- sideEffects++;
- stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
- }
+            sideEffects++;
+            stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
+        }
         return call;
     }
 

@@ -26,7 +26,8 @@ public final class DefaultBinder {
         Expression node = new SqlParser().parseExpression(sql);
         return context.inStoredSql(() -> context.coercer()
                 .assign(
-                        new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindFor(node, column.type()),
+                        new ExpressionBinder(context, new RowScope(), "DEFAULT expressions")
+                                .bindFor(node, column.type()),
                         column,
                         node));
     }

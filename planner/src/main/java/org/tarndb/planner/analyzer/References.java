@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FieldSelection;
-import org.tarndb.parser.ast.expression.RowConstructor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -14,6 +11,9 @@ import java.util.Set;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
@@ -79,7 +79,10 @@ public final class References {
     public Expression expand(Expression node) {
         if (node instanceof RowConstructor row) {
             return new RowConstructor(
-                    row.values().stream().flatMap(value -> expansion(value).stream()).toList(), row.position());
+                    row.values().stream()
+                            .flatMap(value -> expansion(value).stream())
+                            .toList(),
+                    row.position());
         }
         return expansion(node).get(0);
     }

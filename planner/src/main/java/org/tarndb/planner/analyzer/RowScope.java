@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.catalog.SchemaObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -22,6 +21,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -186,7 +186,7 @@ public final class RowScope implements Scope {
                             item.source,
                             shiftAll.apply(item.columns),
                             item.hidden.stream().map(shift).toList(),
-item.rowType),
+                            item.rowType),
                     true);
         }
         List<OutputColumn> columns = shiftAll.apply(side.visible);
@@ -300,7 +300,8 @@ item.rowType),
         }
         List<OutputColumn> fields = new ArrayList<>(relation.columns);
         for (int i = 0; relation.rowType != null && i < fields.size(); i++) {
-            fields.set(i, fields.get(i).withLabel(relation.rowType.columns().get(i).name()));
+            fields.set(
+                    i, fields.get(i).withLabel(relation.rowType.columns().get(i).name()));
         }
         Expr row = rowOf(fields);
         if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.calcite;
 
-import org.tarndb.storage.catalog.ViewDef;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
@@ -14,6 +13,7 @@ import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -2,9 +2,6 @@ package org.tarndb.planner.calcite;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.expr.CastExpr;
-import org.tarndb.planner.expr.CorrelationRef;
-import org.tarndb.planner.analyzer.StatementErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -21,7 +18,10 @@ import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.TableDef;
@@ -69,7 +69,8 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
             if (!keys.contains(expr)) {
                 for (Expr child : Exprs.children(expr)) {
                     if (child instanceof CorrelationRef && keys.contains(child) && !isAlwaysGrouped(child)) {
-                        throw StatementErrors.unsupported("an expression over an outer column in a grouping set", query);
+                        throw StatementErrors.unsupported(
+                                "an expression over an outer column in a grouping set", query);
                     }
                 }
                 rejectOmittedOuterKeys(Exprs.children(expr), query);

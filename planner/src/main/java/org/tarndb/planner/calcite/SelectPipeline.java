@@ -67,31 +67,33 @@ final class SelectPipeline {
     }
 
     /** Evaluates a resolved expression in a column of its own if it is volatile, so that it runs once and in order. */
-private Expr evaluateOnce(Expr expr) {
-if (!Exprs.isVolatile(expr)) {
-return expr;
-}
-environment.compilation().countRelation();
-List<Expr> columns = Rels.columns(rel);
-columns.add(expr);
-rel = Rels.project(rel, columns);
-return new ColumnRef(columns.size() - 1, expr.type(), expr.nullable());
-}
+    private Expr evaluateOnce(Expr expr) {
+        if (!Exprs.isVolatile(expr)) {
+            return expr;
+        }
+        environment.compilation().countRelation();
+        List<Expr> columns = Rels.columns(rel);
+        columns.add(expr);
+        rel = Rels.project(rel, columns);
+        return new ColumnRef(columns.size() - 1, expr.type(), expr.nullable());
+    }
 
-private void setColumn(Expr expr, int index, boolean nullable) {
+    private void setColumn(Expr expr, int index, boolean nullable) {
         computed.put(expr, new ColumnRef(index, expr.type(), nullable));
     }
 
     void aggregate(Grouping grouping) {
         expandSets(grouping.keys());
         Projection input = new Projection();
-        List<Integer> keys = input.addAll(grouping.keys().stream().map(this::resolve).map(this::evaluateOnce).toList());
+        List<Integer> keys = input.addAll(grouping.keys().stream()
+                .map(this::resolve)
+                .map(this::evaluateOnce)
+                .toList());
         List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
-        List<AggregateCall> aggregates =
-                bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add)).toList();
-        rel = environment
-                .subqueries()
-                .project(rel, input.expressions());
+        List<AggregateCall> aggregates = bound.stream()
+                .map(call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add))
+                .toList();
+        rel = environment.subqueries().project(rel, input.expressions());
         boolean plain = grouping.sets().size() == 1;
         rel = plain
                 ? Rels.aggregate(rel, ImmutableBitSet.of(keys), aggregates)
@@ -148,23 +150,28 @@ private void setColumn(Expr expr, int index, boolean nullable) {
     private void computeWindow(BoundWindow window, List<BoundCall> bound) {
         environment.compilation().countRelation();
         List<OrderKey> keys = new ArrayList<>();
-window.partition().forEach(key -> keys.add(new OrderKey(key, false, false)));
-keys.addAll(window.order());
-keys.replaceAll(key -> new OrderKey(evaluateOnce(resolveKey(key.expr())), key.descending(), key.nullsFirst()));
-if (bound.stream().anyMatch(BoundCall::isVolatile)) { // Arguments are evaluated in the window's order.
-Projection unsorted = new Projection();
-unsorted.addAll(Rels.columns(rel));
-List<SortKey> sortKeys = OrderKey.toSortKeys(keys, unsorted::add);
-rel = Rels.sort(Rels.project(rel, unsorted.expressions()), sortKeys, null, null);
-}
-List<BoundCall> resolved = bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce)).toList();
-Projection input = new Projection();
-input.addAll(Rels.columns(rel));
-ToIntFunction<Expr> columns = expr -> expr instanceof ColumnRef column ? column.index() : input.add(expr);
-List<SortKey> sortKeys = OrderKey.toSortKeys(keys, columns);
-List<Integer> partition = sortKeys.subList(0, window.partition().size()).stream().map(SortKey::column).toList();
-List<SortKey> order = sortKeys.subList(partition.size(), sortKeys.size());
-List<WindowCall> windowCalls = resolved.stream().map(call -> call.toWindowCall(columns)).toList();
+        window.partition().forEach(key -> keys.add(new OrderKey(key, false, false)));
+        keys.addAll(window.order());
+        keys.replaceAll(key -> new OrderKey(evaluateOnce(resolveKey(key.expr())), key.descending(), key.nullsFirst()));
+        if (bound.stream().anyMatch(BoundCall::isVolatile)) { // Arguments are evaluated in the window's order.
+            Projection unsorted = new Projection();
+            unsorted.addAll(Rels.columns(rel));
+            List<SortKey> sortKeys = OrderKey.toSortKeys(keys, unsorted::add);
+            rel = Rels.sort(Rels.project(rel, unsorted.expressions()), sortKeys, null, null);
+        }
+        List<BoundCall> resolved = bound.stream()
+                .map(call -> call.mapInputs(this::resolve, this::evaluateOnce))
+                .toList();
+        Projection input = new Projection();
+        input.addAll(Rels.columns(rel));
+        ToIntFunction<Expr> columns = expr -> expr instanceof ColumnRef column ? column.index() : input.add(expr);
+        List<SortKey> sortKeys = OrderKey.toSortKeys(keys, columns);
+        List<Integer> partition = sortKeys.subList(0, window.partition().size()).stream()
+                .map(SortKey::column)
+                .toList();
+        List<SortKey> order = sortKeys.subList(partition.size(), sortKeys.size());
+        List<WindowCall> windowCalls =
+                resolved.stream().map(call -> call.toWindowCall(columns)).toList();
         List<SqlType> types = new ArrayList<>(Exprs.types(input.expressions()));
         List<Expr> offsets = new ArrayList<>();
         for (BoundCall call : bound) {
@@ -217,12 +224,15 @@ List<WindowCall> windowCalls = resolved.stream().map(call -> call.toWindowCall(c
     private void joinSets(List<BoundCall> bound) {
         OuterRow outer = new OuterRow(calls.scope("SELECT"), false);
         List<FunctionScan.SetCall> scans = new ArrayList<>();
-        List<BoundCall> resolved = bound.stream().map(call -> call.mapInputs(this::resolve, this::evaluateOnce)).toList();
-int offset = Rels.width(rel);
-for (int i = 0; i < bound.size(); i++) {
-BoundCall call = bound.get(i);
-List<Expr> arguments = resolved.get(i).arguments().stream()
-.map(argument -> Exprs.usesColumns(argument) ? outer.capture(argument) : argument).toList();
+        List<BoundCall> resolved = bound.stream()
+                .map(call -> call.mapInputs(this::resolve, this::evaluateOnce))
+                .toList();
+        int offset = Rels.width(rel);
+        for (int i = 0; i < bound.size(); i++) {
+            BoundCall call = bound.get(i);
+            List<Expr> arguments = resolved.get(i).arguments().stream()
+                    .map(argument -> Exprs.usesColumns(argument) ? outer.capture(argument) : argument)
+                    .toList();
             scans.add(new FunctionScan.SetCall(call.overload(), arguments));
             List<Expr> results = Exprs.columns(
                     call.overload().columns().stream()

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
@@ -34,7 +33,6 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
-import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -194,9 +192,7 @@ final class Subqueries {
         Expr replace(Expr expr) {
             if (expr instanceof Subquery subquery && isJoinable(subquery)) {
                 Definition definition = definition(subquery);
-                if (definition.runner.kind() == Kind.SCALAR
-                        && Rels.hasOneRow(definition.rel)
-                        && joins++ < MAX_JOINS) {
+                if (definition.runner.kind() == Kind.SCALAR && Rels.hasOneRow(definition.rel) && joins++ < MAX_JOINS) {
                     rel = Rels.correlate(
                             rel,
                             definition.rel,
@@ -282,8 +278,9 @@ final class Subqueries {
             definitions.put(
                     runner, new Definition(runner, rel, test, columns().stream().anyMatch(ResultColumn::nullable)));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.
-            Volatility volatility =
-                    hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs()) ? Volatility.VOLATILE : Volatility.STABLE;
+            Volatility volatility = hasSideEffects && (!outer.values().isEmpty() || outer.hasHiddenInputs())
+                    ? Volatility.VOLATILE
+                    : Volatility.STABLE;
             Expr subquery = new Subquery(runner, values, type, volatility);
             if (outer.scope().standalone()) {
                 planAll(subquery);

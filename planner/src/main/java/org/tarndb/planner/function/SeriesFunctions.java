@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.TimeZones;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Iterator;
@@ -10,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.TimeZones;
 
 /** The overloads of {@code generate_series}. They compute each value on demand. */
 final class SeriesFunctions implements FunctionLibrary {
@@ -39,7 +38,8 @@ final class SeriesFunctions implements FunctionLibrary {
                         "generate_series(start timestamptz, stop timestamptz, step interval [, zone text]) -> setof timestamptz",
                         "Returns the timestamps from start through stop, counting days in a time zone.",
                         a -> {
-                            ZoneId zone = a.count() > 3 ? TimeZones.forValue(a.text(3), a.zone(), a.integer(0)) : a.zone();
+                            ZoneId zone =
+                                    a.count() > 3 ? TimeZones.forValue(a.text(3), a.zone(), a.integer(0)) : a.zone();
                             return timestamps(a, value -> a.interval(2).addTo(value, zone));
                         })
                 .stable();

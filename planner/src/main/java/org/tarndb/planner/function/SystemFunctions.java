@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.SqlType;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +9,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.SqlType;
 
 /** Conditional functions, the clock, UUIDs and session information. */
 final class SystemFunctions implements FunctionLibrary {
@@ -45,10 +45,7 @@ final class SystemFunctions implements FunctionLibrary {
                 .neverNull();
         d.scalar("num_nonnulls(any...) -> integer", "Number of non-null arguments.", a -> a.count() - countNulls(a))
                 .neverNull();
-        d.scalar(
-                        "pg_typeof(T) -> text for any, unknown",
-                        "Name of the argument's type.",
-                        a -> typeName(a.type(0)))
+        d.scalar("pg_typeof(T) -> text for any, unknown", "Name of the argument's type.", a -> typeName(a.type(0)))
                 .neverNull();
     }
 

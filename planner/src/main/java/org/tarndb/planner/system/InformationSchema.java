@@ -334,7 +334,9 @@ public final class InformationSchema {
         TypeKind kind = type.kind();
 
         boolean decimal = kind == TypeKind.DECIMAL;
-        Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME) ? null : Long.valueOf(type.precision());
+        Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME)
+                ? null
+                : Long.valueOf(type.precision());
         String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
         return withOptions(
                 column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,

@@ -70,7 +70,9 @@ class TextType extends SqlType {
 
     @Override
     boolean includes(SqlType other) {
-        return (other.kind() == TypeKind.TEXT || other.kind() == TypeKind.VARCHAR) && hasPrecisionOf(other) && !isName();
+        return (other.kind() == TypeKind.TEXT || other.kind() == TypeKind.VARCHAR)
+                && hasPrecisionOf(other)
+                && !isName();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package org.tarndb.storage.type;
 
-import java.util.stream.Stream;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -147,7 +147,8 @@ public final class TimeZones {
     public static String abbreviation(ZonedDateTime time) {
         ZoneRules rules = time.getZone().getRules();
         List<ZoneOffsetTransition> transitions = rules.getTransitions();
-        if (!transitions.isEmpty() && time.toInstant().isBefore(transitions.get(0).getInstant())) {
+        if (!transitions.isEmpty()
+                && time.toInstant().isBefore(transitions.get(0).getInstant())) {
             return "LMT";
         }
         if (!rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
@@ -162,7 +163,10 @@ public final class TimeZones {
         // Java also uses some of these abbreviations for other zones, such as AST for Arabia.
         ZoneId meaning = find(name, time.getZone(), time.toEpochSecond() * DateTimes.MICROS_PER_SECOND);
         return TZ_ABBREVIATIONS.matcher(name).matches()
-                        && (meaning == null || meaning.getRules().getOffset(time.toInstant()).equals(time.getOffset()))
+                        && (meaning == null
+                                || meaning.getRules()
+                                        .getOffset(time.toInstant())
+                                        .equals(time.getOffset()))
                 ? name
                 : DateTimeFormatter.ofPattern("x", Locale.US).format(time);
     }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.expression;
 
 import java.math.BigDecimal;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 

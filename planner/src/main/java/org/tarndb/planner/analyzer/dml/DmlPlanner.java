@@ -2,8 +2,8 @@ package org.tarndb.planner.analyzer.dml;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.Comparator;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -133,25 +133,28 @@ public final class DmlPlanner {
         }
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         actions = new ArrayList<>();
-List<Integer> listed = rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
+        List<Integer> listed =
+                rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
-            Action action = insertAction(node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
-actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
+            Action action = insertAction(
+                    node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
+            actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
         }
         return null;
     }
 
     /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults. */
-private static Action inListOrder(Action action, List<Integer> listed) {
-List<ColumnValue> values = new ArrayList<>(action.values());
-values.sort(Comparator.comparingInt(value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
-return new Action(action.kind(), action.condition(), List.copyOf(values));
-}
+    private static Action inListOrder(Action action, List<Integer> listed) {
+        List<ColumnValue> values = new ArrayList<>(action.values());
+        values.sort(Comparator.comparingInt(
+                value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
+        return new Action(action.kind(), action.condition(), List.copyOf(values));
+    }
 
-private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
+    private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
         List<@Nullable ColumnDef> columns = new ArrayList<>();
         target.ordinals(node.columns()).forEach(ordinal -> columns.add(target.column(ordinal)));
         Plan source = planner.plan(query, columns).plan();

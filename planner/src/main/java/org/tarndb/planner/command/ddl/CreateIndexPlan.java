@@ -164,6 +164,7 @@ final class CreateIndexPlan implements CommandPlan {
     }
 
     private IndexSpec spec(TableDef table, TableName name, SessionControl session) {
-        return new IndexSpec(name.name(), new IndexShapeBuilder(table, session.context()).shape(node), false, settings.toOptions());
+        return new IndexSpec(
+                name.name(), new IndexShapeBuilder(table, session.context()).shape(node), false, settings.toOptions());
     }
 }

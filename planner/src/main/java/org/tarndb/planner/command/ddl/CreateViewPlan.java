@@ -2,8 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.analyzer.PlannedQuery;
-import org.tarndb.parser.ast.expression.Expression;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -13,12 +11,14 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.api.Rows;
@@ -63,8 +63,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
     private void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
         PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
-        List<ColumnDef> columns =
-                TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
+        List<ColumnDef> columns = TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }

@@ -1,23 +1,23 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FieldSelection;
-import org.tarndb.storage.catalog.ViewDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A rewriter that adapts a view's query to a changed table or view. It changes only the FROM items, using aliases to

@@ -94,7 +94,7 @@ public final class RowAssembler {
         return from.kind() == to.kind()
                 && switch (to.kind()) {
                     case BOOLEAN, SMALLINT, INTEGER, DOUBLE_PRECISION, REAL, DATE, UUID -> true;
-case BIGINT, TEXT -> to.precision() == SqlType.UNSPECIFIED;
+                    case BIGINT, TEXT -> to.precision() == SqlType.UNSPECIFIED;
                     case VARCHAR ->
                         to.precision() == SqlType.UNSPECIFIED || ((String) value).length() <= to.precision();
                     default -> false;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.format;
 
-import org.tarndb.storage.type.TimeZones;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DayOfWeek;
@@ -14,7 +13,6 @@ import java.time.temporal.JulianFields;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +21,7 @@ import org.tarndb.planner.function.format.DateTimeTemplate.Token;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TimeZones;
 
 /**
  * The fields that a {@link DateTimeTemplate} reads from one string, with the lenient rules in section 9.8 of the
@@ -204,7 +203,7 @@ final class TemplateParser {
         }
         try {
             zoneName = text.substring(start, index);
-TimeZones.forValue(zoneName, ZoneOffset.UTC, 0);
+            TimeZones.forValue(zoneName, ZoneOffset.UTC, 0);
         } catch (TarnException e) {
             throw e.wrap(ErrorCode.INVALID_DATETIME, invalidValue(token, start).primaryMessage());
         }

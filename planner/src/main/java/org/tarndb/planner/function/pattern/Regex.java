@@ -277,7 +277,9 @@ public final class Regex {
 
         /** Returns the text of a group, or null if it does not exist or did not take part in the match. */
         public @Nullable String group(int group) {
-            return group > groupCount || start(group) < 0 ? null : scanner.text().substring(start(group), end(group));
+            return group > groupCount || start(group) < 0
+                    ? null
+                    : scanner.text().substring(start(group), end(group));
         }
 
         /** Returns the following match, or null. */

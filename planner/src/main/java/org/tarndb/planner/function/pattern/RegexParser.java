@@ -264,7 +264,9 @@ final class RegexParser {
         }
         IntPredicate range = c -> low <= c && c <= high;
         return ignoreCase
-                ? c -> range.test(c) || hasCase(range, Character.toLowerCase(c), c) || hasCase(range, Character.toUpperCase(c), c)
+                ? c -> range.test(c)
+                        || hasCase(range, Character.toLowerCase(c), c)
+                        || hasCase(range, Character.toUpperCase(c), c)
                 : range;
     }
 

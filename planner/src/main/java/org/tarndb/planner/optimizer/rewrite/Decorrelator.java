@@ -1,10 +1,5 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import org.tarndb.planner.expr.CastExpr;
-import org.tarndb.planner.expr.AnyElement;
-import org.tarndb.storage.type.Casts;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -20,7 +15,9 @@ import org.tarndb.planner.calcite.operator.OpaqueAggregate;
 import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
@@ -30,6 +27,9 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A rewrite of correlated joins to ordinary joins.
@@ -207,7 +207,8 @@ public final class Decorrelator {
             return node instanceof Subquery || node instanceof AnyElement;
         }
         if (!(call.function() instanceof Intrinsic operator)) {
-            return !(call.function().sqlName().matches("!?~~\\*?") && call.arguments().get(1) instanceof Literal);
+            return !(call.function().sqlName().matches("!?~~\\*?")
+                    && call.arguments().get(1) instanceof Literal);
         }
         // Exact arithmetic overflows only beyond 131,072 digits.
         return call.type().kind() == TypeKind.DECIMAL
