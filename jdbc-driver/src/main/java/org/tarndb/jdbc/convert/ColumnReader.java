@@ -56,6 +56,7 @@ import org.tarndb.storage.type.TypeKind;
  */
 public final class ColumnReader {
     /** A holder that defers linking the conversions until {@link #readAs} needs them. */
+    @SuppressWarnings("JavaUtilDate") // JDBC requires this class.
     private static final class Conversions {
         static final Map<Class<?>, Conversion> BY_CLASS = Map.ofEntries(
                 Map.entry(Boolean.class, ColumnReader::readBoolean),

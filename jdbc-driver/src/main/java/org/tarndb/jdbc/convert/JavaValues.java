@@ -163,8 +163,8 @@ public final class JavaValues {
     }
 
     /**
-     * Converts an instance of the older date classes. As with PostgreSQL's driver, its type gives way to the date or time
-     * type that the statement expects.
+     * Converts an instance of the older date classes. As with PostgreSQL's driver, the value gets the
+     * date or time type that the statement expects.
      *
      * @param declared the type that the setter stands for: DATE, TIME, TIMESTAMP or TIMESTAMP WITH TIME ZONE
      */

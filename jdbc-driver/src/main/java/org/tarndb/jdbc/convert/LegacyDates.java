@@ -21,8 +21,8 @@ import org.tarndb.storage.error.TarnException;
  * Conversions between {@code java.time} and the older date classes of {@code java.sql}.
  *
  * <p>The older classes store an instant, whose fields (year to second) follow the Julian calendar before 1582. Like
- * PostgreSQL's driver, these conversions preserve the fields and the offset rather than the instant, and use only the time
- * zone of a {@link Calendar}. A null calendar means the JVM's zone. A local time that the zone skips moves forward.
+ * PostgreSQL's driver, these conversions preserve the fields and the offset rather than the instant, and use only the
+ * time zone of a {@link Calendar}. A null calendar means the JVM's zone. A skipped local time moves forward.
  */
 @SuppressWarnings("JavaUtilDate") // JDBC requires these classes.
 final class LegacyDates {

@@ -104,8 +104,8 @@ public final class Coercer {
     }
 
     /**
-     * Evaluates literals that depend on the clock or the time zone as soon as they are bound. This gives the literals of
-     * a stored expression the meaning that they have in the statement that defines it. Null ends this mode.
+     * Evaluates literals that depend on the clock or the time zone as soon as they are bound. A stored expression
+     * thus keeps the meaning that it has in the statement that defines it. Null ends this mode.
      */
     public void fixLiterals(@Nullable EvaluationContext statement) {
         definingStatement = statement;

@@ -26,7 +26,7 @@ public final class References {
     private record Star(List<OutputColumn> columns, RowScope row) {}
 
     private final Map<SelectItem, Star> stars = new IdentityHashMap<>(2);
-    private final Map<Expression, List<Expression>> expansions = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Expression, List<Expression>> expansions = new IdentityHashMap<>(0);
     private final Set<TableDef> groupedByKey = new LinkedHashSet<>();
     private final Map<TableName, Set<String>> relations = new LinkedHashMap<>();
     private final Map<NamedTable, TableName> tables = new IdentityHashMap<>(2);

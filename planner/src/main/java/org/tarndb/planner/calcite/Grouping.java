@@ -55,7 +55,7 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
         return !Exprs.usesColumns(key) && !Exprs.dependsOnSession(key);
     }
 
-    /** Returns the expression that stands for a key after grouping. For a constant, it is a cast that no query contains. */
+    /** Returns the expression for a key after grouping. For a constant, it is a cast that no query contains. */
     static Expr output(Expr key) {
         return isConstant(key) ? new CastExpr(key, key.type()) : key;
     }

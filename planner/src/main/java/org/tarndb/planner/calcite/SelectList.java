@@ -38,7 +38,7 @@ final class SelectList {
 
     /**
      * Binds an item of GROUP BY, in which a FROM column takes precedence over a label. A constant becomes null only in
-     * the select item that the clause refers to, which is therefore replaced with a {@linkplain Grouping#output distinct expression}.
+     * the select item that the clause refers to, which is therefore replaced with {@link Grouping#output}.
      */
     Expr groupingKey(Expression node) {
         int index = node instanceof ColumnReference column && scope.row().column(column.name()) != null

@@ -59,7 +59,7 @@ final class ColumnDefinitions {
         this.table = table;
     }
 
-    /** Converts a column. A generation expression must pass through {@link #withExpression} once all columns are known. */
+    /** Converts a column. A generated one needs {@link #withExpression} once all columns are known. */
     ColumnDef define(ColumnDefinition node, boolean inPrimaryKey) {
         SqlType serial =
                 node.type().array() ? null : SERIAL_TYPES.get(node.type().name().toString());

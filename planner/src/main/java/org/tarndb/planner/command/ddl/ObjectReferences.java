@@ -28,7 +28,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 
 /**
- * A rewriter that collects the objects that the expressions in SQL refer to, and writes their names with the schema. Stored
+ * A rewriter that collects the objects that expressions refer to, and writes their names with the schema. Stored
  * SQL thus means the same under every search path.
  */
 class ObjectReferences implements SqlRewriter {

@@ -81,7 +81,7 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                 .find();
     }
 
-    /** Rejects the renaming of a column that a view may select from a row value, whose field names no alias preserves. */
+    /** Rejects renaming a column that a view may select from a row value, because no alias preserves a field name. */
     static void rejectFieldSelection(ViewDef view, String column) {
         SqlPrinter.rewrite(new SqlParser().parse(view.sql()), new SqlRewriter() {
             @Override

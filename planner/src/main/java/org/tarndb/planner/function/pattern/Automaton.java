@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.pattern.RegexNode.Condition;
 
 /**
- * A nondeterministic finite automaton, simulated in time linear in the length of the text (Thompson, 1968). Any fragment
- * can be run on its own, in either direction. Thread-safe once it is built.
+ * A nondeterministic finite automaton, simulated in time linear in the length of the text (Thompson, 1968). Any
+ * fragment can be run on its own, in either direction. Thread-safe once it is built.
  *
  * <p>A fragment consists of the paths from one state to another. All edges out of its first state and into its last
  * state must belong to it.
@@ -131,7 +131,7 @@ final class Automaton {
             return next;
         }
 
-        /** Returns the end of the longest or shortest match that starts at {@code from} and has an allowed end, or -1. */
+        /** Returns the last or, for {@code shortest}, the first allowed end of a match at {@code from}, or -1. */
         int end(int first, int last, int from, int limit, boolean shortest, IntPredicate allowed) {
             int end = NONE;
             for (start(first, last, from, false); ; advance()) {

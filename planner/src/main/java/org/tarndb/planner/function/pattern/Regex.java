@@ -114,7 +114,7 @@ public final class Regex {
         return node.preference() == Preference.SHORTEST;
     }
 
-    /** Combines each run of items that have no groups and no conflicting preferences, because it is matched as a unit. */
+    /** Combines each run of items without groups or conflicting preferences, because it is matched as a unit. */
     private static List<RegexNode> segments(List<RegexNode> items) {
         List<RegexNode> segments = new ArrayList<>();
         int start = 0;
