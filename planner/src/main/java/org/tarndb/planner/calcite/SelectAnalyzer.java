@@ -42,7 +42,7 @@ final class SelectAnalyzer {
     }
 
     AnalyzedQuery analyze(QueryExpression clauses) {
-        pipeline.filter(condition(select.where(), calls.scope("WHERE")));
+        pipeline.filter(from.row().where(condition(select.where(), calls.scope("WHERE"))));
         Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
         Expr qualify = condition(
                 select.qualify(),

@@ -91,7 +91,7 @@ final class Subqueries {
         rel.getInputs().forEach(this::planAll);
     }
 
-    private void planAll(Expr expr) {
+    void planAll(Expr expr) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Subquery subquery) {
                 Definition definition = definition(subquery);

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -40,6 +41,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Action;
@@ -64,6 +66,7 @@ public final class DmlPlanner {
 
     private List<Action> actions = List.of();
     private @Nullable OnConflict onConflict;
+    private @Nullable Recheck recheck;
     private List<OutputColumn> returning = List.of();
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
@@ -236,8 +239,10 @@ public final class DmlPlanner {
                             .orElseThrow());
             actions = bindActions.apply(scope, binder);
             bindReturning(scope, operation);
+            recheck = scope.recheck();
             return scope.sourceColumns();
         });
+        planner.planRecheck(Objects.requireNonNull(recheck));
         return finish(operation, source);
     }
 
@@ -285,6 +290,7 @@ public final class DmlPlanner {
                 operators,
                 List.copyOf(actions),
                 onConflict,
+                recheck,
                 OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());
