@@ -2,7 +2,6 @@ package org.tarndb.parser.print;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -391,10 +390,6 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         if (literal instanceof Literal.StringLiteral string) {
             return out.stringLiteral(string.value());
         }
-        if (literal instanceof Literal.BinaryLiteral binary) {
-            return out.add("X").string(HexFormat.of().withUpperCase().formatHex(binary.value()));
-        }
-
         return out.add("NULL");
     }
 }

@@ -3,7 +3,6 @@ package org.tarndb.parser.print;
 import java.util.List;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.type.TypeName;
@@ -29,11 +28,7 @@ public interface SqlRewriter {
 
     /** Returns the expression to print instead of another, which must not have a lower precedence. */
     default Expression expression(Expression expression) {
-        return expression instanceof FunctionCall call ? call(call) : expression;
-    }
-
-    default FunctionCall call(FunctionCall call) {
-        return call;
+        return expression;
     }
 
     default List<SelectItem> selectItem(SelectItem item) {

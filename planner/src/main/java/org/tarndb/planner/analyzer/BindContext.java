@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
@@ -23,6 +24,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
 public final class BindContext {
@@ -49,6 +51,7 @@ public final class BindContext {
     private final PrivilegeCollector privileges;
     private NameResolver names;
     private References references = new References();
+    private @Nullable EvaluationContext statement;
     private int depth;
     private int sideEffects;
     private boolean locksRows;
@@ -142,6 +145,21 @@ public final class BindContext {
         }
     }
 
+    /** Sets the execution that causes the statement to be planned. */
+    public void setStatement(EvaluationContext statement) {
+        this.statement = statement;
+    }
+
+    /** Analyzes SQL with the values that its literals have during planning. See {@link Coercer#fixLiterals}. */
+    public <T extends @Nullable Object> T withFixedLiterals(Supplier<T> analysis) {
+        coercer.fixLiterals(statement);
+        try {
+            return analysis.get();
+        } finally {
+            coercer.fixLiterals(null);
+        }
+    }
+
     /** Starts a nested construct, which {@link #exit} ends. Checks the nesting depth and polls for cancellation. */
     public void enter() {
         cancellation.throwIfCancelled();
@@ -186,6 +204,12 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
+        if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
+            for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
+                Coercer.requireSameFields(
+                        arguments.get(i).type(), call.argumentTypes().get(i));
+            }
+        }
         if (call.function().volatility() == Volatility.VOLATILE) {
             sideEffects++;
             stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);

@@ -54,9 +54,12 @@ final class SelectPipeline {
     /** Rewrites a bound expression to read the current relation. */
     Expr resolve(Expr expr) {
         Expr column = computed.get(expr);
-        return column != null
-                ? column
-                : Exprs.mapChildren(expr, child -> child instanceof Literal ? child : resolve(child));
+        return column != null ? column : Exprs.mapChildren(expr, this::resolve);
+    }
+
+    /** Resolves a window's key, which denotes a constant grouping key if it equals one. */
+    private Expr resolveKey(Expr key) {
+        return resolve(computed.containsKey(Grouping.output(key)) ? Grouping.output(key) : key);
     }
 
     void filter(Expr condition) {
@@ -98,7 +101,7 @@ final class SelectPipeline {
         computed.clear();
         for (int key : keys) {
             setColumn(
-                    grouping.keys().get(key),
+                    Grouping.output(grouping.keys().get(key)),
                     key,
                     !plain || grouping.keys().get(key).nullable());
         }
@@ -149,7 +152,7 @@ final class SelectPipeline {
         List<OrderKey> keys = new ArrayList<>();
         window.partition().forEach(key -> keys.add(new OrderKey(key, false, false)));
         keys.addAll(window.order());
-        keys.replaceAll(key -> new OrderKey(evaluateOnce(resolve(key.expr())), key.descending(), key.nullsFirst()));
+        keys.replaceAll(key -> new OrderKey(evaluateOnce(resolveKey(key.expr())), key.descending(), key.nullsFirst()));
         if (bound.stream().anyMatch(BoundCall::isVolatile)) { // Arguments are evaluated in the window's order.
             Projection unsorted = new Projection();
             unsorted.addAll(Rels.columns(rel));

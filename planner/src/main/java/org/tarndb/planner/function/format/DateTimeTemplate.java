@@ -7,9 +7,7 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.IsoFields;
 import java.time.temporal.JulianFields;
 import java.util.ArrayList;
@@ -20,6 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.TimeZones;
 
 /** A template for dates, times and intervals, such as {@code YYYY-MM-DD HH24:MI}. Thread-safe after construction. */
 public final class DateTimeTemplate {
@@ -136,8 +135,15 @@ public final class DateTimeTemplate {
             @Nullable ZonedDateTime zoned) {
         String digits(Token token) {
             if (token.isFraction()) {
-                return Spelling.zeroPadded(
-                        time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width()), token.width());
+                long fraction = time % MICROS_PER_SECOND / (long) Math.pow(10, 6 - token.width());
+                return Spelling.zeroPadded(fraction, token.width() - (fraction < 0 ? 1 : 0));
+            }
+            if (token.keyword.equals("Q") && month == 0) {
+                return "";
+            }
+            if (token.keyword.startsWith("DD") && number(token) < 0) {
+                // As in a fraction, the sign of an interval's days takes the place of a digit.
+                return Spelling.zeroPadded(number(token), token.padded ? token.width() - 1 : 1);
             }
             return token.keyword.equals("Y,YYY")
                     ? year / 1000 + "," + Spelling.zeroPadded(year % 1000, 3)
@@ -157,7 +163,7 @@ public final class DateTimeTemplate {
                 case "IYYY", "IYY", "IY", "I" ->
                     lastDigits(yearOfEra(calendar().get(IsoFields.WEEK_BASED_YEAR)), token);
                 case "CC" -> date == null ? year / 100 : (year + 99L) / 100 * (date.getYear() > 0 ? 1 : -1);
-                case "Q" -> (month + 2) / 3;
+                case "Q" -> (month - 1) / 3 + 1;
                 case "MM" -> month;
                 case "WW" -> (dayOfYear - 1) / 7 + 1;
                 case "W" -> (day - 1L) / 7 + 1;
@@ -190,7 +196,7 @@ public final class DateTimeTemplate {
                 case "DY" -> name(token, calendar().getDayOfWeek().name().substring(0, 3), 3);
                 case "RM" ->
                     year == 0 && month == 0 ? "" : name(token, Spelling.roman(Math.floorMod(month - 1, 12) + 1), 4);
-                case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, zoneName(zoned));
+                case "TZ" -> zoned == null ? "" : Spelling.inCaseOf(token.text, TimeZones.abbreviation(zoned));
                 case "TZH" -> offset(2).substring(0, 3);
                 case "OF" -> offset(token.padded ? 2 : 1);
                 case "FX" -> "";
@@ -204,12 +210,6 @@ public final class DateTimeTemplate {
 
         private static String name(Token token, String name, int width) {
             return Spelling.inCaseOf(token.text, name) + " ".repeat(token.padded ? width - name.length() : 0);
-        }
-
-        private static String zoneName(ZonedDateTime zoned) {
-            return zoned.getZone().equals(ZoneOffset.UTC)
-                    ? "UTC"
-                    : DateTimeFormatter.ofPattern("z", Locale.US).format(zoned);
         }
 
         private String offset(int hourDigits) {

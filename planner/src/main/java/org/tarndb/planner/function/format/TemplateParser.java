@@ -13,7 +13,6 @@ import java.time.temporal.JulianFields;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +21,7 @@ import org.tarndb.planner.function.format.DateTimeTemplate.Token;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TimeZones;
 
 /**
  * The fields that a {@link DateTimeTemplate} reads from one string, with the lenient rules in section 9.8 of the
@@ -71,7 +71,7 @@ final class TemplateParser {
     private boolean shortYear;
     private boolean westOfUtc;
     private long micros;
-    private @Nullable ZoneId namedZone;
+    private @Nullable String zoneName;
 
     TemplateParser(List<Token> tokens, String text) {
         this.text = text;
@@ -202,7 +202,8 @@ final class TemplateParser {
             index++;
         }
         try {
-            namedZone = DateTimes.zone(text.substring(start, index));
+            zoneName = text.substring(start, index);
+            TimeZones.forValue(zoneName, ZoneOffset.UTC, 0);
         } catch (TarnException e) {
             throw e.wrap(ErrorCode.INVALID_DATETIME, invalidValue(token, start).primaryMessage());
         }
@@ -327,12 +328,12 @@ final class TemplateParser {
                 ? LocalTime.ofSecondOfDay(get(Field.SECOND_OF_DAY))
                 : LocalTime.of(
                         twelveHourClock ? hour % 12 + 12 * get(Field.PM) : hour, get(Field.MINUTE), get(Field.SECOND));
+        long local = DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros);
         int sign = westOfUtc ? -1 : 1;
         ZoneId zone = fields.containsKey(Field.ZONE_HOUR)
                 ? ZoneOffset.ofHoursMinutes(sign * get(Field.ZONE_HOUR), sign * get(Field.ZONE_MINUTE))
-                : Objects.requireNonNullElse(namedZone, sessionZone);
-        return DateTimes.fromLocal(
-                DateTimes.checkMicros(DateTimes.toMicros(localDate().atTime(time)) + micros), zone);
+                : zoneName == null ? sessionZone : TimeZones.forValue(zoneName, sessionZone, local);
+        return DateTimes.fromLocal(local, zone);
     }
 
     private TarnException invalidValue(Token token, int start) {
