@@ -173,10 +173,15 @@ a: COMMIT
 
 -- A rollback of ALTER SEQUENCE also undoes the values drawn under the new options.
 a: CREATE SEQUENCE s; SELECT setval('s', 10)
+--> a: [[10]]
 a: BEGIN; ALTER SEQUENCE s INCREMENT -5; SELECT nextval('s')
+--> a: [[5]]
 b: SELECT nextval('s')
+--> b waits
 a: ROLLBACK
+--> b: [[11]]
 a: ALTER SEQUENCE s INCREMENT 5; SELECT nextval('s')
+--> a: [[16]]
 
 -- A locked parent table gains no children, but building an index on it admits them.
 a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (hive int REFERENCES hive ON DELETE CASCADE)

@@ -83,6 +83,7 @@ a: BEGIN; INSERT INTO bee VALUES (6)
 b: DELETE FROM hive
 --> b waits
 c: INSERT INTO bee VALUES (6)
+--> c: 1
 a: UPDATE hive SET bees = 1; COMMIT
 --> b: error 23503
 
