@@ -72,7 +72,7 @@ public final class RowWriter {
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private @Nullable SpillQueue<TableDef> movedRows;
 
-    /** The new keys of those rows, for concurrent statements that have read them. */
+    /** The new keys of moved and deleted rows, for concurrent statements that have read them. */
     private @Nullable Map<LockKey, byte[]> newKeys;
 
     /** The rows of a bulk insert that are not in the write set yet. */
@@ -157,8 +157,7 @@ public final class RowWriter {
     }
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        LockKey lock = LockKey.row(table.id(), key);
-        statement.lockToInsert(table, lock, () -> requireAbsent(table, key));
+        statement.lockToInsert(table, LockKey.row(table.id(), key), () -> requireAbsent(table, key));
         byte[] own = bulk != null
                 ? bulk.get(key)
                 : transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -166,19 +165,18 @@ public final class RowWriter {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
-        } else {
-            recordMove(table, lock, KeyMoves.REPLACED);
         }
         put(table, key, null, row);
     }
 
     /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
-    private void recordMove(TableDef table, LockKey row, byte[] newKey) {
-        if (!statement.isOnlyWriter(table)) {
+    private void recordMove(TableDef table, byte[] key, byte[] newKey) {
+        // A row ID is never reused.
+        if (table.hasPrimaryKey() && !statement.isOnlyWriter(table)) {
             if (newKeys == null) {
                 newKeys = new HashMap<>();
             }
-            newKeys.putIfAbsent(row, newKey);
+            newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
         }
     }
 
@@ -286,7 +284,7 @@ public final class RowWriter {
                 movedRows = statement.newQueue();
             }
             movedRows.add(table, newKey, newRow, originalKey);
-            recordMove(table, LockKey.row(table.id(), key), newKey);
+            recordMove(table, key, newKey);
         }
     }
 
@@ -318,6 +316,7 @@ public final class RowWriter {
             foreignKeys().beforeDelete(table, key, oldRow);
         }
         remove(table, key, oldRow);
+        recordMove(table, key, KeyMoves.DELETED);
     }
 
     /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
@@ -348,7 +347,7 @@ public final class RowWriter {
         if (sameVersion(current, row)) {
             return new LockedRow(key, row);
         }
-        if (mode == LockMode.FOR_KEY_SHARE && own == null && current != null && !changesKeys(table, row, current)) {
+        if (mode == LockMode.FOR_KEY_SHARE && own == null && current != null && keepsKeys(table, key, row, current)) {
             return new LockedRow(key, row);
         }
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
@@ -361,6 +360,13 @@ public final class RowWriter {
             throw concurrentUpdate(table, key);
         }
         return new LockedRow(key, null);
+    }
+
+    /** Returns whether a changed row has kept its keys. Only READ COMMITTED detects another row with the same keys. */
+    private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        return !changesKeys(table, oldRow, newRow)
+                && (transaction.isolation() != IsolationLevel.READ_COMMITTED
+                        || statement.keyMoves().follow(LockKey.row(table.id(), key)) == null);
     }
 
     private static List<TypeDef> enumsOf(TableDef table) {
@@ -387,7 +393,7 @@ public final class RowWriter {
             }
             transaction.releaseLocksAfter(lockCount);
             if (newKey == null
-                    || newKey == KeyMoves.REPLACED
+                    || newKey == KeyMoves.DELETED
                     || !statement.lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
                 return new LockedRow(key, null);
             }

@@ -10,15 +10,16 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.lock.LockKey;
 
 /**
- * The log of committed primary key changes, through which a READ COMMITTED statement finds the newest version of a row.
- * It takes the place of PostgreSQL's update chains, because a row has no identity apart from its key. Thread-safe.
+ * The log of committed primary key changes and deletions, through which a READ COMMITTED statement finds the newest
+ * version of a row. It takes the place of PostgreSQL's update chains, because a row has no identity apart from its key.
+ * Thread-safe.
  *
  * <p>The log is a linked list. Only running statements refer to its confirmed part, and only softly, so that an open
  * cursor cannot fill the heap. A statement that has lost the list restarts.
  */
 public final class KeyMoves {
-    /** The new key of a row that was deleted, and whose key the same transaction then gave to another row. */
-    public static final byte[] REPLACED = new byte[0];
+    /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
+    public static final byte[] DELETED = new byte[0];
 
     /** A position in the log. Its fields describe the simultaneous moves that follow, and are set before {@code next}. */
     static final class Node {
@@ -82,7 +83,7 @@ public final class KeyMoves {
             this.readCsn = readCsn;
         }
 
-        /** Returns the next key of a locked row, {@link #REPLACED}, or null if the row still has this key. */
+        /** Returns the next key of a locked row, {@link #DELETED}, or null if the row still has this key. */
         public byte @Nullable [] follow(LockKey row) {
             for (Node next; (next = position.next) != null; ) {
                 PendingCommit commit = position.commit;

@@ -72,7 +72,7 @@ public final class TransactionState extends ActiveTransaction {
     /** The tables whose writers this transaction has excluded. */
     private Set<Long> exclusiveTables = Set.of();
 
-    /** This transaction's primary key changes, in batches of simultaneous moves. */
+    /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
 
     private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
