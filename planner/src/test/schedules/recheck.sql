@@ -149,3 +149,59 @@ b: UPDATE t SET n = n + 1 RETURNING m::text, n
 c: ALTER TYPE mood ADD VALUE 'glad'
 a: UPDATE t SET m = 'glad'; COMMIT
 --> b: [[glad, 2]]
+
+-- A row that reuses the key of a row that another transaction deleted is another row.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)
+--> a: 2
+a: BEGIN; UPDATE t SET n = 1 WHERE id = 1
+--> a: 1
+b: DELETE FROM t
+--> b waits
+c: DELETE FROM t WHERE id = 2
+--> c: 1
+c: INSERT INTO t VALUES (2, 99)
+--> c: 1
+a: COMMIT
+--> b: 1
+a: SELECT * FROM t ORDER BY id
+--> a: [[2, 99]]
+
+-- A row that was moved and deleted is not confused with a row that takes the same path.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0), (3, 0)
+--> a: 3
+a: BEGIN; UPDATE t SET n = 1 WHERE id = 1
+--> a: 1
+b: BEGIN; SELECT * FROM t ORDER BY id FOR UPDATE
+--> b waits
+c: UPDATE t SET id = 7 WHERE id = 2; UPDATE t SET id = 2 WHERE id = 3; DELETE FROM t WHERE id = 7
+--> c: 1
+c: UPDATE t SET id = 7 WHERE id = 2
+--> c: 1
+a: COMMIT
+--> b: [[1, 1], [7, 0]]
+
+-- FOR KEY SHARE follows a row whose old key another row has taken.
+a: CREATE TABLE t (id int PRIMARY KEY, n text); INSERT INTO t VALUES (1, 'x')
+--> a: 1
+a: BEGIN; UPDATE t SET id = 9 WHERE id = 1; INSERT INTO t VALUES (1, 'y')
+--> a: 1
+b: BEGIN; SELECT * FROM t WHERE n = 'x' FOR KEY SHARE
+--> b waits
+a: COMMIT
+--> b: [[9, x]]
+c: DELETE FROM t WHERE id = 9
+--> c waits
+b: COMMIT
+--> c: 1
+
+-- A cascade finds a referencing row whose old key another row has taken.
+a: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE t (id int PRIMARY KEY, p int REFERENCES p ON DELETE CASCADE); INSERT INTO p VALUES (1), (2); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+a: BEGIN; UPDATE t SET id = 9 WHERE id = 1; UPDATE t SET id = 1 WHERE id = 2
+--> a: 1
+b: DELETE FROM p WHERE id = 1
+--> b waits
+a: COMMIT
+--> b: 1
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 2]]

@@ -94,14 +94,15 @@ final class ReferentialActions {
             return;
         }
         LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
-        // A row that has vanished may still reference the key under a new primary key.
+        // A row that has changed during the wait may now reference the key under a new primary key.
         for (AtomicBoolean search = new AtomicBoolean(true); search.getAndSet(false); ) {
             rows.forEach(statement, statement.tip(), found -> {
                 statement.throwIfCancelled();
                 byte[] current = target.lockLatest(table, found.key(), mode);
-                if (current == null) {
+                if (!Arrays.equals(current, found.row())) {
                     search.set(true);
-                } else if (isMatching(mapping, removal, found.key(), current)) {
+                }
+                if (current != null && isMatching(mapping, removal, found.key(), current)) {
                     applyAction(mapping, removal, found.key(), current);
                 }
             });
