@@ -182,4 +182,13 @@ class DdlAndWritersTest {
         assertEquals("[[1]]", first.run("SELECT n FROM t ORDER BY id FOR UPDATE"));
         assertEquals("[[2]]", second.run("SELECT n FROM t FOR UPDATE SKIP LOCKED"));
     }
+
+    @Test
+    void rowLimitOfTheClientDoesNotApplyWithinDo() {
+        migration.run("INSERT INTO t (n) VALUES (1), (2)");
+        first.run("BEGIN");
+        first.client.session().setMaxRows(1);
+        first.run("DO $$ BEGIN PERFORM n FROM t FOR UPDATE; END $$");
+        assertEquals("[]", second.run("SELECT n FROM t FOR UPDATE SKIP LOCKED"));
+    }
 }
