@@ -167,7 +167,7 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    /** Converts the error for a result whose statement has taken effect, so that the application does not just retry. */
+    /** Converts an error that follows a successful change, so that the application does not repeat the change. */
     static SQLException lostResult(SQLException error) {
         return SqlErrors.of(SqlErrors.unwrap(error)
                 .orElseThrow()

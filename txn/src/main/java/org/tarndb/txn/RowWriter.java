@@ -124,7 +124,7 @@ public final class RowWriter {
         return uniqueChecks;
     }
 
-    /** Declares that the statement, until {@link #endBulkInsert}, only calls {@link #insert}, for one table, so that writes can be batched. */
+    /** Starts batching writes. Until {@link #endBulkInsert}, the statement may only insert into this table. */
     public void beginBulkInsert(TableDef table) {
         bulk = transaction.changes().writeSet().edit(table.id());
         bulkTable = table;
@@ -329,8 +329,8 @@ public final class RowWriter {
     }
 
     /**
-     * Locks a row until the transaction ends. If another transaction has changed the row since it was read, READ COMMITTED
-     * locks its newest version, even under a new primary key, and the caller must recheck that version (rule S6).
+     * Locks a row until the transaction ends. If another transaction has changed the row since it was read, READ
+     * COMMITTED locks its newest version, even under a new primary key. The caller must recheck that version (rule S6).
      *
      * @param row the row that the statement's read view returned
      * @return a result that holds the same array {@code row} unless the row has changed

@@ -17,8 +17,9 @@ import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.TransactionContext;
 
 /**
- * The locks that a query can acquire: advisory locks, LOCK TABLE, and the locks on the sequences that it uses. They never conflict with the locks of
- * the session's own transactions, and take part in deadlock detection together with them. Not thread-safe.
+ * The locks that a session holds: advisory locks, LOCK TABLE, and the locks on the sequences that it uses. They
+ * never conflict with the locks of the session's own transactions, and take part in deadlock detection together with
+ * them. Not thread-safe.
  *
  * <p>A transaction releases its row locks when it prepares. These locks are kept until the commit is confirmed, so
  * that the next holder's queries see its changes.

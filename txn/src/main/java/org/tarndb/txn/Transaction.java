@@ -208,7 +208,7 @@ public final class Transaction {
         }
     }
 
-    /** Needs no limit, because each restart keeps the lock that prevents a repetition of its cause. */
+    /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */
     private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, TransactionState.Mark before) {
         int lockCount = state.owner().heldCount();
         DatabaseVersion version = state.versionForAttempt(false);

@@ -157,7 +157,7 @@ public final class Upsert {
             if (holder == null) {
                 continue;
             }
-            releaseAfter(lockCount);
+            transaction.releaseLocksAfter(lockCount);
             statement.lockKey(
                     table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
@@ -165,17 +165,13 @@ public final class Upsert {
             byte[] row = newest(holder);
             if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
                 if (!forUpdate) {
-                    releaseAfter(lockCount);
+                    transaction.releaseLocksAfter(lockCount);
                 }
                 return accept(holder, row);
             }
-            releaseAfter(lockCount);
+            transaction.releaseLocksAfter(lockCount);
         }
         return null;
-    }
-
-    private void releaseAfter(int lockCount) {
-        transaction.releaseLocksAfter(lockCount);
     }
 
     private byte @Nullable [] findHolder(Key key) {

@@ -161,7 +161,7 @@ final class DefaultPortal implements Portal {
         return rows;
     }
 
-    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    /** Returns whether the statement is a command, such as BACKUP, which a late cancel request cannot undo. */
     private boolean isCommand() {
         DefaultPreparedSql prepared = statement.prepared();
         return prepared != null && prepared.planned().plan() instanceof CommandPlan;

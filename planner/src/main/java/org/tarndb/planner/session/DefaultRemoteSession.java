@@ -140,7 +140,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         return statement;
     }
 
-    /** Waits for DDL on the target tables, from which the client's parameter types are inferred once and for all. */
+    /** Waits for DDL on the target tables, because the parameter types that are inferred from them cannot change. */
     private boolean awaitsNewParameterTypes(DefaultNamedStatement statement) {
         DefaultPreparedSql prepared = statement.prepared();
         Cancellation cancellation = running;

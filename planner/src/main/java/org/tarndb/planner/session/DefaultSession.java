@@ -114,7 +114,7 @@ public final class DefaultSession implements Session {
     private long maxRows;
 
     private @Nullable StatementContext running;
-    /** Whether a cursor is opening a query, whose locks and side effects then occur only for the rows that are fetched. */
+    /** Whether a cursor is opening a query, whose locks and side effects then occur only for the fetched rows. */
     private boolean fetchesOnDemand;
 
     private boolean closed;

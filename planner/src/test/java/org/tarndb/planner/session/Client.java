@@ -71,7 +71,7 @@ final class Client implements AutoCloseable {
         return session.execute(prepared, parameters(parameters), 0, cancellation);
     }
 
-    /** Returns the rows as text, the update count, or {@link #ERROR} and the SQLSTATE (40000 for a cascading rollback). */
+    /** Returns the rows, the update count, or {@link #ERROR} and the SQLSTATE (40000 for a cascading rollback). */
     String outcome(String sql) {
         try {
             Result result = execute(sql);

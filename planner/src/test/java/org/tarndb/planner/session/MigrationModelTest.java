@@ -207,8 +207,8 @@ class MigrationModelTest {
         }
 
         /**
-         * Repeats the commits on one connection. A transaction that failed or changed nothing must have the same outcome
-         * at some point between its start and its end.
+         * Repeats the commits on one connection. A transaction that failed or changed nothing must have the same
+         * outcome at some point between its start and its end.
          */
         void replaySerially() {
             windows.keySet().removeIf(attempt -> prepared.contains(attempt) || attempt.failure.startsWith("40"));

@@ -26,9 +26,9 @@ import org.tarndb.txn.TestStorage;
  * Runs the schedules of several connections in {@code src/test/schedules} on both engines and, in the interop tier, on
  * PostgreSQL, where {@code -Drecord=true} replaces the expected results.
  *
- * <p>An empty line separates schedules, each of which starts with an empty database. A step is a line with the name of a
- * connection, a colon, and statements separated by semicolons. The lines after it that start with {@code -->} list the
- * steps that have ended, each with its last outcome unless that is an update count of 0, and whether this step waits.
+ * <p>An empty line separates schedules, each of which starts with an empty database. A step is a line with the name of
+ * a connection, a colon, and statements separated by semicolons. The lines after it that start with {@code -->} show
+ * whether the step waits, and the last outcome of each step that has ended. An immediate update count of 0 is omitted.
  */
 @Tag("both-tiers")
 class ScheduleScriptTest {

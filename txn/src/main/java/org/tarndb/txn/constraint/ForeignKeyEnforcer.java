@@ -243,7 +243,7 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
-     * Validates a new foreign key against all rows. Both tables must be locked exclusively.
+     * Validates a new foreign key against all rows. The writers of both tables must be excluded.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */

@@ -72,7 +72,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * Checks every row of the referencing table. Both tables must be locked exclusively.
+     * Checks every row of the referencing table. The writers of both tables must be excluded.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */

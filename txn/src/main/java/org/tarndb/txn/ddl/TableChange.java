@@ -18,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
 /**
  * An incremental, journaled change to a table definition. It preserves everything else, including indexes registered
  * concurrently. Column changes carry the ID of the row schema that their ordinals refer to, which the table's
- * definition lock keeps current.
+ * ACCESS EXCLUSIVE lock keeps current.
  */
 public sealed interface TableChange {
     /**

@@ -40,7 +40,10 @@ final class LockEntry {
         return canGrant(owner, mode, queue().size());
     }
 
-    /** An upgrade bypasses the queue, which may be waiting for the lock that its owner already holds. */
+    /**
+     * Returns whether the mode can be granted at a queue position. An upgrade bypasses the queue, which may be waiting
+     * for the lock that its owner already holds.
+     */
     private boolean canGrant(LockOwner owner, LockMode mode, int position) {
         for (Grant grant = holders; grant != null; grant = grant.nextHolder) {
             if (grant.blocks(owner, mode)) {

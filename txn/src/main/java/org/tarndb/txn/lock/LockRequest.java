@@ -7,9 +7,10 @@ import org.tarndb.storage.env.Signal;
 /**
  * A queued lock request. Mutable fields are guarded by the entry's stripe.
  *
- * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while one of
- * the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the time waited,
- * and with the duration of the transactions that have passed, so that overlapping transactions cannot starve the request.
+ * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while
+ * one of the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the
+ * time waited and with the duration of the transactions that have passed, so that overlapping transactions cannot
+ * starve the request.
  */
 final class LockRequest {
     private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

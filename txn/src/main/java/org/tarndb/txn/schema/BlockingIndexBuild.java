@@ -15,7 +15,7 @@ import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 
-/** A blocking index build within a transaction. The table must be locked exclusively and have no pending commits. */
+/** A blocking index build within a transaction. The table must have no other writers or pending commits. */
 final class BlockingIndexBuild {
     /** A factory for the error that reports two rows with the same key. */
     @FunctionalInterface

@@ -158,7 +158,6 @@ public final class Sequences {
 
     /** Returns the current position of a sequence. */
     public SequencePosition position(SequenceDef sequence) {
-
         if (!pipeline.isLeader()) {
             return pipeline.confirmed()
                     .sequencePositions()

@@ -21,7 +21,7 @@ public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
     public static final byte[] DELETED = new byte[0];
 
-    /** A position in the log. Its fields describe the simultaneous moves that follow, and are set before {@code next}. */
+    /** A position in the log. Its fields describe the next simultaneous moves, and are set before {@code next}. */
     static final class Node {
         private long csn;
         private volatile Map<LockKey, byte[]> newKeys = Map.of();

@@ -81,7 +81,7 @@ public final class RunningStatement {
         return changesAtStart.writeSet();
     }
 
-    /** Returns the newest catalog without this statement's changes, or null if no commit has changed it since the read version. */
+    /** Returns the newest catalog without this statement's changes, or null if it is that of the read version. */
     public @Nullable Catalog concurrentCatalog() {
         Catalog newest = tip().catalog();
         return newest == readVersion.catalog() ? null : changesAtStart.applyTo(newest);
@@ -145,8 +145,9 @@ public final class RunningStatement {
     }
 
     /**
-     * Ensures that the later statements of a migration miss no row of a table that it has locked exclusively. If the read
-     * snapshot is too old, the transaction's first statement takes a new one. Otherwise, writes that read the table fail.
+     * Ensures that the later statements of a migration miss no row of a table that it has locked exclusively. If the
+     * read snapshot is too old and this statement has taken it, the statement restarts with a new one. If an earlier
+     * statement has taken it, later writes that read the table fail.
      */
     public void includeNewestRows(TableDef table) {
         DatabaseVersion tip = tip();
@@ -181,9 +182,7 @@ public final class RunningStatement {
         return transaction.escalation().covers(table, LockMode.SHARE);
     }
 
-    /**
-     * Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks.
-     */
+    /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
     public void lockKey(TableDef table, LockKey key, LockMode mode) {
         lockKey(table, key, mode, LockWait.DEFAULT);
     }

@@ -24,7 +24,8 @@ import org.tarndb.txn.Upsert;
  * without operators. Expressions use the numbering of {@link ModifyLayout}.
  *
  * @param operators the source, or null for one row without columns. Except for INSERT, its first two columns are the
- *     encoded key and contents of the target row. The third column of MERGE is whether there is a source row. It does not see the statement's own changes.
+ *     encoded key and contents of the target row. For MERGE, the third column is whether there is a source row.
+ *     The source does not see the statement's own changes.
  * @param recheck null for INSERT
  * @param returning the expression for each of {@code columns}
  */

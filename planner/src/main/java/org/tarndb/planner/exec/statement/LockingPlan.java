@@ -14,7 +14,7 @@ import org.tarndb.txn.StatementScope;
 /** The plan for a query that locks rows. */
 public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlType> parameterTypes)
         implements StatementPlan {
-    /** Executes the query, and locks and buffers all of its rows. If the statement is restarted, this is called again with a new scope. */
+    /** Executes the query, and locks and buffers all of its rows. A restart calls this again with a new scope. */
     public Rows open(StatementScope scope, StatementContext context) {
         return ResultBuffer.of(operators, columns, context.execution(scope));
     }
