@@ -364,9 +364,10 @@ public final class RowWriter {
 
     /** Returns whether a changed row has kept its keys. Only READ COMMITTED detects another row with the same keys. */
     private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        LockKey row = LockKey.row(table.id(), key);
         return !changesKeys(table, oldRow, newRow)
                 && (transaction.isolation() != IsolationLevel.READ_COMMITTED
-                        || statement.keyMoves().follow(LockKey.row(table.id(), key)) == null);
+                        || statement.keyMoves(row).follow(row) == null);
     }
 
     private static List<TypeDef> enumsOf(TableDef table) {
@@ -379,7 +380,7 @@ public final class RowWriter {
         if (view.writeSet().changesOf(table.id()).get(key) != null) {
             return new LockedRow(key, null); // No other transaction can have changed it.
         }
-        KeyMoves.Chain moves = statement.keyMoves();
+        KeyMoves.Chain moves = statement.keyMoves(LockKey.row(table.id(), key));
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] newKey = moves.follow(LockKey.row(table.id(), key));

@@ -2,6 +2,7 @@ package org.tarndb.txn.statement;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.ref.SoftReference;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,17 +70,62 @@ public final class KeyMoves {
         start = new SoftReference<>(head);
     }
 
-    /** A reader that follows one row through the commits after a read version. Not thread-safe. */
+    /** One statement's access to the log. Not thread-safe. */
+    static final class Reader {
+        private final @Nullable SoftReference<Node> start;
+        private final long readCsn;
+        /** Soft like {@link #start}, because it retains the log. */
+        private SoftReference<Index> cachedIndex = new SoftReference<>(null);
+
+        Reader(@Nullable SoftReference<Node> start, long readCsn) {
+            this.start = start;
+            this.readCsn = readCsn;
+        }
+
+        Chain chainOf(LockKey row) {
+            Index index = cachedIndex.get();
+            if (index == null) {
+                Node first = start == null ? null : start.get();
+                if (first == null) {
+                    throw StatementRestart.INSTANCE;
+                }
+                index = new Index(first);
+                cachedIndex = new SoftReference<>(index);
+            }
+            return new Chain(index.find(row, readCsn), readCsn);
+        }
+    }
+
+    /** The first move of each key in a prefix of the log, which avoids a scan of the log for every changed row. */
+    private static final class Index {
+        private static final int MAX_KEYS = 500_000;
+
+        private final Map<LockKey, Node> firstMoves = new HashMap<>();
+        private Node end;
+
+        Index(Node start) {
+            this.end = start;
+        }
+
+        /** Returns a position before which the row has not moved since the read version. */
+        Node find(LockKey row, long readCsn) {
+            for (Node next; (next = end.next) != null && firstMoves.size() + end.newKeys.size() <= MAX_KEYS; ) {
+                if (end.csn > readCsn) {
+                    end.newKeys.keySet().forEach(key -> firstMoves.putIfAbsent(key, end));
+                }
+                end = next;
+            }
+            return firstMoves.getOrDefault(row, end);
+        }
+    }
+
+    /** A cursor that follows one row through the commits after a read version. Not thread-safe. */
     public static final class Chain {
         private final long readCsn;
         private Node position;
 
-        Chain(@Nullable SoftReference<Node> start, long readCsn) {
-            Node first = start == null ? null : start.get();
-            if (first == null) {
-                throw StatementRestart.INSTANCE;
-            }
-            this.position = first;
+        private Chain(Node position, long readCsn) {
+            this.position = position;
             this.readCsn = readCsn;
         }
 

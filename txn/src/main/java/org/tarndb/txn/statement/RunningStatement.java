@@ -47,6 +47,7 @@ public final class RunningStatement {
     private final DatabaseVersion readVersion;
     private final Changes changesAtStart;
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
+    private KeyMoves.@Nullable Reader keyMoves;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = {};
 
@@ -172,9 +173,12 @@ public final class RunningStatement {
         return found == null ? SortedStore.empty() : found.rows();
     }
 
-    /** Starts following a row through the primary key changes since the read version. */
-    public KeyMoves.Chain keyMoves() {
-        return new KeyMoves.Chain(keyMovesStart, readVersion.csn());
+    /** Starts following a row through the primary key changes and deletions since the read version. */
+    public KeyMoves.Chain keyMoves(LockKey row) {
+        if (keyMoves == null) {
+            keyMoves = new KeyMoves.Reader(keyMovesStart, readVersion.csn());
+        }
+        return keyMoves.chainOf(row);
     }
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
