@@ -259,7 +259,7 @@ class SpillingBuildTest {
                 // The cancel takes effect, but the statement times out waiting for the blocked merge.
                 try (PreparedStatement cancel = connection.prepareStatement("ALTER INDEX i CANCEL BUILD")) {
                     cancel.setQueryTimeout(1);
-                    assertState("57014", cancel::execute);
+                    assertState("08007", cancel::execute);
                 }
             }
             assertEquals(List.of(pause ? "PAUSED" : "SORTING"), view("phase"));
