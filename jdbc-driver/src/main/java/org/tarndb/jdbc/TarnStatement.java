@@ -165,7 +165,9 @@ class TarnStatement implements Statement, JdbcWrapper, IndexBuildWatcher, CopySt
         }
     }
 
-    /** Converts the error for a result whose statement has taken effect, so that the application does not just retry. */
+    /**
+     * Converts the error for a result whose statement has taken effect, so that the application does not just retry.
+     */
     static SQLException lostResult(SQLException error) {
         return SqlErrors.of(SqlErrors.unwrap(error)
                 .orElseThrow()

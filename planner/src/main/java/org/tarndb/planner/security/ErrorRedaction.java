@@ -92,7 +92,9 @@ public final class ErrorRedaction {
         return required.privilege() != Privilege.SELECT && !user.has(required.object(), Privilege.SELECT);
     }
 
-    /** Returns whether checks, generated columns or index expressions may run on stored rows that the user cannot read. */
+    /**
+     * Returns whether checks, generated columns or index expressions may run on stored rows that the user cannot read.
+     */
     private static boolean changesHiddenRows(Authorizer user, RequiredPrivileges privileges) {
         Set<SchemaObject> tables = new HashSet<>();
         for (Requirement required : privileges.requirements()) {

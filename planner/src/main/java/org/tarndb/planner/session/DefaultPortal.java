@@ -136,7 +136,9 @@ final class DefaultPortal implements Portal {
         return rows;
     }
 
-    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    /**
+     * Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo.
+     */
     private boolean isCommand() {
         DefaultPreparedSql prepared = statement.prepared();
         return prepared != null && prepared.planned().plan() instanceof CommandPlan;

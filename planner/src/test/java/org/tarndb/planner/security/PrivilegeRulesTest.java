@@ -311,9 +311,9 @@ class PrivilegeRulesTest {
             ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | PREPARE u AS UPDATE h SET n = 0; EXECUTE u | 22P02
             ALTER TABLE h ADD CHECK (n > 0 OR k::int > 0) | WITH u AS (UPDATE h SET n = 0) SELECT 1 | 22P02
             CREATE INDEX ON h ((1 / n)) | MERGE INTO h USING p ON true WHEN MATCHED THEN UPDATE SET n = 0 | 22012
-            ALTER TABLE h ADD g int GENERATED ALWAYS AS (CASE n WHEN 0 THEN k::int END) STORED | UPDATE h SET n = 0 | 22P02
+            ALTER TABLE h ADD g int GENERATED ALWAYS AS (CASE n WHEN 0 THEN k::int END) STORED | DELETE FROM p | 22P02
             ALTER TABLE h ADD CHECK (n > 0 AND k > '') | UPDATE h SET n = 0 | 23514
-            ALTER TABLE h ALTER k SET DEFAULT 'hidden2'; CREATE INDEX ON h ((1 / n)) | INSERT INTO h (n) VALUES (0) | 22012
+            ALTER TABLE h ALTER k SET DEFAULT 'hidden2'; CREATE INDEX ON h ((1 / n)) | INSERT INTO h DEFAULT VALUES | 22012
             CREATE UNIQUE INDEX ON h (n) | INSERT INTO h VALUES ('a', 1) | 23505
             SELECT 1 | UPDATE h SET n = 7 | 23503
             SELECT 1 | UPDATE h SET n = k::int | 42501

@@ -35,8 +35,9 @@ import java.util.stream.Stream;
  * monitor, a class initializer, or a callback of a concurrent map or cache. If all carriers are held in this way, the
  * thread that would end the wait never runs.
  *
- * <p>The call graph includes all overriding methods. A lambda counts as called by the method that creates it, unless the
- * method that receives it only stores it. Stored lambdas and the code of libraries are not followed. Reading and writing files is not a wait, because it needs no other thread.
+ * <p>The call graph includes all overriding methods. A lambda counts as called by the method that creates it, unless
+ * the method that receives it only stores it. Stored lambdas and the code of libraries are not followed. Reading and
+ * writing files is not a wait, because it needs no other thread.
  */
 public final class PinnedWaits {
     private static final Pattern WAIT = Pattern.compile(String.join(
@@ -69,7 +70,9 @@ public final class PinnedWaits {
 
     private PinnedWaits() {}
 
-    /** Asserts that no method in a package can wait while it is pinned, except for the {@code Class.method} names given. */
+    /**
+     * Asserts that no method in a package can wait while it is pinned, except for the {@code Class.method} names given.
+     */
     public static void assertNone(String root, String... exempt) throws IOException {
         PinnedWaits analysis = new PinnedWaits();
         for (URL url : Collections.list(PinnedWaits.class.getClassLoader().getResources("org/tarndb"))) {
@@ -155,7 +158,9 @@ public final class PinnedWaits {
         return method.replaceAll("\\(.*", "").replaceAll(".*/", "");
     }
 
-    /** Returns the calls of every body that a call may reach: the declared or inherited one, and those that override it. */
+    /**
+     * Returns the calls of every body that a call may reach: the declared or inherited one, and those that override it.
+     */
     private Set<String> callees(String method) {
         String owner = owner(method);
         String signature = method.substring(owner.length());
@@ -211,9 +216,13 @@ public final class PinnedWaits {
         private final Set<String> pinned = new TreeSet<>();
         private final String method;
         private final boolean alwaysPinned;
-        /** The interface methods of the lambdas created since the last call, which is taken to receive them, by body. */
+        /**
+         * The interface methods of the lambdas created since the last call, which is taken to receive them, by body.
+         */
         private final Map<String, String> created = new HashMap<>();
-        /** The handlers of {@code finally} and {@code synchronized} blocks, by the start of the code that they cover. */
+        /**
+         * The handlers of {@code finally} and {@code synchronized} blocks, by the start of the code that they cover.
+         */
         private final Map<Label, Label> handlers = new HashMap<>();
         /** The handlers that release the monitors that are held. The compiler places each at the end of its block. */
         private final Set<Label> monitors = new HashSet<>();

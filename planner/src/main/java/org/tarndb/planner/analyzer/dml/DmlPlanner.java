@@ -146,7 +146,9 @@ public final class DmlPlanner {
         return null;
     }
 
-    /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults. */
+    /**
+     * Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults.
+     */
     private static Action inListOrder(Action action, List<Integer> listed) {
         List<ColumnValue> values = new ArrayList<>(action.values());
         values.sort(Comparator.comparingInt(
