@@ -235,7 +235,7 @@ class TransactionStatusTest {
                     List.of(List.of(
                             "row (id) = (7) of table \"t\"",
                             "ROW",
-                            "EXCLUSIVE",
+                            "WRITE",
                             waiterId,
                             "transaction " + waiterId + " running UPDATE t SET a = 3 WHERE id = 7",
                             holderId)),
