@@ -202,6 +202,7 @@ class ClusterTest {
                     "CREATE TABLE t AS SELECT 1 AS x; CREATE PUBLICATION p FOR TABLE t TO " + lake
                             + " EVERY INTERVAL '1' SECOND"));
             awaitPublished();
+            cluster.await(() -> tryRun(pool, "PUBLISH TABLE t TO " + lake + " WITH (takeover = true)"));
             assertEquals("", cluster.run(follower, "TABLE information_schema.tarn_publications"));
             assertFails(
                     "25006", cluster.address("sql " + cluster.leader()), () -> cluster.run(follower, "DELETE FROM t"));

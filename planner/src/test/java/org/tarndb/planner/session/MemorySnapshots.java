@@ -47,7 +47,7 @@ public final class MemorySnapshots implements SnapshotProvider {
 
     @Override
     public PublicationService attach(PublicationService.Source source) {
-        return (tables, location, call) -> {
+        return (tables, location, takeoverId, call) -> {
             DatabaseVersion version = source.confirmed().get();
             return publish(call, version, tables.apply(version.catalog()), location);
         };

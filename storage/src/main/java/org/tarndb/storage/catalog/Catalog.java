@@ -234,13 +234,18 @@ public final class Catalog {
         return lastObjectId;
     }
 
-    /** Returns the explicitly set properties, keyed by {@link DatabaseProperty} name. */
+    /** Returns the explicitly set properties, keyed by {@link DatabaseProperty} name or {@link #takeoverKey}. */
     public SortedMap<String, String> properties() {
         return properties;
     }
 
     public @Nullable String property(DatabaseProperty property) {
         return properties.get(property.name());
+    }
+
+    /** Returns the name of the internal property that records a takeover of published tables by this database. */
+    public static String takeoverKey(String takeoverId) {
+        return "takeover " + takeoverId;
     }
 
     /** Returns a copy with the property set. A null value restores the default. */

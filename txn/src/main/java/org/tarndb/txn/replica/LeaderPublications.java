@@ -48,12 +48,15 @@ public final class LeaderPublications implements PublicationService {
 
     @Override
     public List<PublishedTable> publish(
-            Function<Catalog, List<TableDef>> tables, SnapshotLocation location, SnapshotCall call) {
+            Function<Catalog, List<TableDef>> tables,
+            SnapshotLocation location,
+            @Nullable String takeoverId,
+            SnapshotCall call) {
         PublicationService service = running;
         if (service == null) {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot publish on a follower");
         }
-        return service.publish(tables, location, call);
+        return service.publish(tables, location, takeoverId, call);
     }
 
     @Override

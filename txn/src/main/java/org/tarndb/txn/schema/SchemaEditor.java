@@ -134,6 +134,11 @@ public final class SchemaEditor {
                 new CatalogChange.SetProperty(property.name(), value == null ? null : property.validate(value)));
     }
 
+    /** Records a takeover of published tables. No lock is needed, because the ID is unique. */
+    public void addTakeover(String takeoverId) {
+        statement.changeCatalog(new CatalogChange.SetProperty(Catalog.takeoverKey(takeoverId), ""));
+    }
+
     /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
     public TableDef createTable(TableSpec spec) {
         reserveName(spec.name());

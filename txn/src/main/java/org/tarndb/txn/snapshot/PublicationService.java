@@ -54,12 +54,17 @@ public interface PublicationService extends AutoCloseable {
      * Publishes tables from the latest confirmed version. The snapshots are durable and visible on return.
      *
      * @param tables resolves the tables in the catalog of the version being published
+     * @param takeoverId the ID of a takeover that is confirmed in the catalog, to become the owner of the locations
+     *     first; otherwise null
      * @throws org.tarndb.storage.error.TarnException PUBLICATION_CONFLICT if concurrent commits exhaust the retries;
      *     PUBLICATION_OUTDATED if the location is ahead of this database; PUBLICATION_OUTCOME_UNKNOWN; a store error; or
      *     the cancellation reason
      */
     List<PublishedTable> publish(
-            Function<Catalog, List<TableDef>> tables, SnapshotLocation location, SnapshotCall call);
+            Function<Catalog, List<TableDef>> tables,
+            SnapshotLocation location,
+            @Nullable String takeoverId,
+            SnapshotCall call);
 
     /** Returns the status of each publication, in creation order. */
     default List<PublicationStatus> statuses() {

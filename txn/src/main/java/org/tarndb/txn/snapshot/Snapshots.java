@@ -71,7 +71,10 @@ public final class Snapshots {
     private record UnavailableService(Supplier<DatabaseVersion> confirmed) implements PublicationService {
         @Override
         public List<PublishedTable> publish(
-                Function<Catalog, List<TableDef>> tables, SnapshotLocation location, SnapshotCall call) {
+                Function<Catalog, List<TableDef>> tables,
+                SnapshotLocation location,
+                @Nullable String takeoverId,
+                SnapshotCall call) {
             throw missingProvider();
         }
 

@@ -1,8 +1,10 @@
 package org.tarndb.snapshots.lance;
 
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.tarndb.snapshots.format.TableExport;
+import org.tarndb.snapshots.publication.TableOwner;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.storage.error.ErrorCode;
@@ -13,27 +15,26 @@ final class DatasetIdentity {
     private final TableExport export;
     private final FileSchema schema;
 
+    private final TableOwner owner;
+
     DatasetIdentity(TableExport export, FileSchema schema) {
         this.export = export;
         this.schema = schema;
+        this.owner = new TableOwner(export.databaseId(), export.version().catalog(), export.table());
     }
 
-    Map<String, String> metadata() {
-        return Map.of(
-                SnapshotProperties.DATABASE,
-                export.databaseId(),
-                SnapshotProperties.TABLE,
-                String.valueOf(export.table().id()),
-                SnapshotProperties.NAME,
-                export.table().name().toString(),
-                SnapshotProperties.ROW_KEY,
-                rowKey(),
-                SnapshotProperties.CSN,
-                String.valueOf(export.version().csn()),
-                SnapshotProperties.PUBLICATION,
-                export.publicationId().toString(),
-                SnapshotProperties.TABLES,
-                String.valueOf(export.publicationTables()));
+    /** Returns the metadata of the version that follows one with the metadata {@code published}. */
+    Map<String, String> metadata(Map<String, String> published) {
+        Map<String, String> metadata = new HashMap<>(owner.properties());
+        metadata.put(SnapshotProperties.ROW_KEY, rowKey());
+        metadata.put(SnapshotProperties.CSN, String.valueOf(export.version().csn()));
+        metadata.put(SnapshotProperties.PUBLICATION, export.publicationId().toString());
+        metadata.put(SnapshotProperties.TABLES, String.valueOf(export.publicationTables()));
+        String takeoverId = export.takeoverId() != null ? export.takeoverId() : published.get(TableOwner.TAKEOVER);
+        if (takeoverId != null) {
+            metadata.put(TableOwner.TAKEOVER, takeoverId);
+        }
+        return metadata;
     }
 
     /** Lists the key columns by name, because Lance assigns its own field IDs. */
@@ -42,17 +43,17 @@ final class DatasetIdentity {
     }
 
     /**
-     * Checks that the dataset holds the same table, at the same or an earlier CSN.
+     * Checks that the dataset holds the same table, at the same or an earlier CSN, unless it is being taken over.
      *
      * @param published the metadata of the dataset's latest version
      * @throws TarnException OBJECT_NOT_IN_STATE for a different table, or PUBLICATION_OUTDATED for a later CSN
      */
     void checkCanReplace(Map<String, String> published) {
-        requireSame(published, SnapshotProperties.DATABASE, export.databaseId());
-        requireSame(
-                published,
-                SnapshotProperties.TABLE,
-                String.valueOf(export.table().id()));
+        if (export.takeoverId() != null) {
+            owner.requireTarnTable(export.target().base(), published);
+            return;
+        }
+        owner.requireOwns(export.target().base(), published);
         if (csnOf(published) > export.version().csn()) {
             throw new TarnException(
                             ErrorCode.PUBLICATION_OUTDATED,
@@ -60,25 +61,14 @@ final class DatasetIdentity {
                                     + export.target())
                     .withDetail("The published CSN is " + csnOf(published) + ", and this version has CSN "
                             + export.version().csn() + ".")
-                    .withHint("If this database is an older copy, publish to another location.");
-        }
-    }
-
-    private void requireSame(Map<String, String> published, String name, String expected) {
-        String found = published.getOrDefault(name, "none");
-        if (!found.equals(expected)) {
-            throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE,
-                            "location " + export.target() + " contains a table other than \""
-                                    + export.table().name() + "\"")
-                    .withDetail("Property " + name + " is " + found + ", not " + expected + ".")
-                    .withHint("Publish to another location.");
+                    .withHint("If this database is an older copy, run PUBLISH TABLE once with takeover = true.");
         }
     }
 
     /** Returns whether the version being exported is already published. */
     boolean isPublished(Map<String, String> published) {
-        return csnOf(published) == export.version().csn();
+        return export.takeoverId() == null
+                && csnOf(published) == export.version().csn();
     }
 
     private static long csnOf(Map<String, String> published) {

@@ -57,7 +57,7 @@ final class LanceExport {
         this.fileRows = new RowConverter(export.table());
         this.rows = requireVersion(export).rows();
         this.identity = new DatasetIdentity(export, fileRows.schema());
-        this.schema = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata());
+        this.schema = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata(Map.of()));
         this.files = new DataFiles(export.call().env().files(), place);
     }
 
@@ -98,7 +98,7 @@ final class LanceExport {
     /** Attempts the commit. Returns null if another writer committed first. */
     private @Nullable PublishedTable attempt() {
         if (export.manifests().getLatestManifestLocation(export.target()).isEmpty()) {
-            return commit(new CommitBuilder(place.uri(), allocator), 0);
+            return commit(new CommitBuilder(place.uri(), allocator), 0, Map.of());
         }
         try (Dataset base = Dataset.open()
                 .allocator(allocator)
@@ -109,13 +109,14 @@ final class LanceExport {
             identity.checkCanReplace(published);
             return identity.isPublished(published)
                     ? result(base.version(), 0, 0)
-                    : commit(new CommitBuilder(base), base.version());
+                    : commit(new CommitBuilder(base), base.version(), published);
         }
     }
 
-    private @Nullable PublishedTable commit(CommitBuilder builder, long baseVersion) {
+    private @Nullable PublishedTable commit(CommitBuilder builder, long baseVersion, Map<String, String> published) {
+        Schema next = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata(published));
         Overwrite operation =
-                Overwrite.builder().fragments(write()).schema(schema).build();
+                Overwrite.builder().fragments(write()).schema(next).build();
         export.call().cancellation().throwIfCancelled();
         reportProgress(PublishPhase.COMMITTING, rows.size());
         try (Transaction transaction = new Transaction.Builder()

@@ -93,6 +93,7 @@ class LanceFormatTest {
             return format.publish(new TableExport(
                     new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, cancellation),
                     "db",
+                    null,
                     new UUID(1, 2),
                     1,
                     version,

@@ -94,6 +94,20 @@ class LancePublishSqlTest {
     }
 
     @Test
+    void takeoverFencesPreviousOwner() throws Exception {
+        String publish = "PUBLISH TABLE t" + to("t");
+        sql.run("DELETE FROM t WHERE id = 1", "DELETE FROM t WHERE id = 2", publish + ")");
+        try (SqlClient next = new SqlClient()) {
+            next.run("CREATE TABLE t (id INT PRIMARY KEY)");
+            next.fails("55000", publish + ")");
+            next.run(publish + ", takeover = true)", "INSERT INTO t VALUES (7)");
+            assertEquals(List.of("3"), next.column("version", publish + ")"));
+        }
+        sql.fails("55000", publish + ")");
+        assertEquals(List.of("7"), rows("t"));
+    }
+
+    @Test
     void tablesPublishedTogetherShareMetadata() throws SQLException, IOException {
         sql.run("CREATE TABLE u AS SELECT id FROM t");
         assertEquals(2, sql.query("PUBLISH TABLE t, u" + to("both") + ")").size());

@@ -79,15 +79,17 @@ class RequestCountsTest {
     @Test
     void requestsWithoutManifestStore() throws Exception {
         try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.OBJECT_STORE)) {
-            assertEquals("LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint", requests.forPublish());
-            assertEquals("LIST, GET v1", requests.forPublish());
+            assertEquals(
+                    "LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint, LIST, GET hint",
+                    requests.forPublish());
+            assertEquals("LIST, GET v1, GET hint", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
-                    "LIST, GET v1, GET list, GET manifest, PUT data, PUT data,"
-                            + " PUT manifest, PUT manifest, PUT list, LIST, GET v1, PUT v2, PUT hint",
+                    "LIST, GET v1, GET hint, GET list, GET manifest, PUT data, PUT data,"
+                            + " PUT manifest, PUT manifest, PUT list, LIST, GET v1, PUT v2, PUT hint, LIST, GET hint",
                     requests.forPublish());
-            assertEquals("LIST, GET v2", requests.forShowSnapshots());
-            String open = "LIST, GET v2, "; // The snapshot is opened twice: for planning and for execution.
+            assertEquals("LIST, GET v2, GET hint", requests.forShowSnapshots());
+            String open = "LIST, GET v2, GET hint, "; // The snapshot is opened for planning and for execution.
             assertEquals(
                     open + open + "GET list, GET manifest, GET manifest, GET manifest, GET data",
                     requests.forQuery("count(*)"));
@@ -103,16 +105,16 @@ class RequestCountsTest {
         try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.H2)) {
             assertEquals(
                     "LIST, PUT data, PUT manifest, PUT list, HEAD v1, PUT v1 staged, PUT v1, HEAD v1, DELETE v1 staged,"
-                            + " PUT hint",
+                            + " PUT hint, HEAD v1, GET hint",
                     requests.forPublish());
-            assertEquals("HEAD v1, GET v1", requests.forPublish());
+            assertEquals("HEAD v1, GET v1, GET hint", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
-                    "HEAD v1, GET v1, GET list, GET manifest, PUT data, PUT data,"
+                    "HEAD v1, GET v1, GET hint, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, HEAD v1, HEAD v2, PUT v2 staged, PUT v2, HEAD v2,"
-                            + " DELETE v2 staged, PUT hint",
+                            + " DELETE v2 staged, PUT hint, HEAD v2, GET hint",
                     requests.forPublish());
-            assertEquals("HEAD v2, GET v2", requests.forShowSnapshots());
+            assertEquals("HEAD v2, GET v2, GET hint", requests.forShowSnapshots());
         }
     }
 }

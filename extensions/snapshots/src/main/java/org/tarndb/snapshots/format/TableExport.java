@@ -1,6 +1,7 @@
 package org.tarndb.snapshots.format;
 
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.publication.PublishListener;
@@ -12,6 +13,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  * A request to publish one table in a {@link TableFormat}.
  *
  * @param call the context, whose cancellation is honored until the version is claimed
+ * @param takeoverId the ID under which to take over the destination, or null
  * @param publicationId an ID shared by the tables that are published together
  * @param publicationTables the number of those tables
  * @param version the confirmed version to publish
@@ -21,6 +23,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 public record TableExport(
         SnapshotCall call,
         String databaseId,
+        @Nullable String takeoverId,
         UUID publicationId,
         int publicationTables,
         DatabaseVersion version,

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.apache.iceberg.Schema;
+import org.apache.iceberg.Table;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types.NestedField;
@@ -31,17 +31,17 @@ public final class IcebergPredicates {
      * Returns the conjunction of the predicates.
      *
      * @param columns the columns of the snapshot being read
-     * @param current the current schema, to which Iceberg binds expressions even for older snapshots
+     * @param table the latest metadata, to whose schema Iceberg binds expressions even for older snapshots
      */
-    public static Expression toExpression(List<ColumnPredicate> predicates, List<FileColumn> columns, Schema current) {
+    public static Expression toExpression(List<ColumnPredicate> predicates, List<FileColumn> columns, Table table) {
         Expression all = Expressions.alwaysTrue();
         for (ColumnPredicate predicate : predicates) {
             for (FileColumn column : columns) {
-                NestedField field = current.findField(column.fieldId());
+                NestedField field = table.schema().findField(column.fieldId());
                 if (column.fieldId() == predicate.fieldId()
                         && field != null
                         && hasSameTypeAndNullability(field, column)) {
-                    all = Expressions.and(all, of(predicate, column, field.name()));
+                    all = Expressions.and(all, of(predicate, column, field.name(), table));
                 }
             }
         }
@@ -56,11 +56,29 @@ public final class IcebergPredicates {
         return field.isRequired() == column.isRequired() && field.type().equals(IcebergSchemas.type(column));
     }
 
-    private static Expression of(ColumnPredicate predicate, FileColumn column, String name) {
+    private static Expression of(ColumnPredicate predicate, FileColumn column, String name, Table table) {
         if (predicate instanceof IsNull) {
             return Expressions.isNull(name);
         }
-        return predicate instanceof Range range ? range(range, column, name) : Expressions.notNull(name);
+        if (predicate instanceof Range range) {
+            Object low = usableBound(range.low(), column, false, table);
+            Object high = usableBound(range.high(), column, true, table);
+            return range(new Range(range.fieldId(), low, true, high, true), column, name);
+        }
+        return Expressions.notNull(name);
+    }
+
+    /** Returns the bound, or null if a partition field of any snapshot would map it to the wrong partition. */
+    private static @Nullable Object usableBound(@Nullable Object bound, FileColumn column, boolean upper, Table table) {
+        Object literal = literal(bound, column, upper);
+        if (bound == null || literal == null) {
+            return bound;
+        }
+        Object value = column.fileType() == FileType.DECIMAL ? literal : bound;
+        boolean isUsable = table.specs().values().stream()
+                .flatMap(spec -> spec.getFieldsBySourceId(column.fieldId()).stream())
+                .allMatch(field -> PartitionValues.supportedBy(field, column).test(value));
+        return isUsable ? bound : null;
     }
 
     private static Expression range(Range range, FileColumn column, String name) {
@@ -103,16 +121,12 @@ public final class IcebergPredicates {
             case DECIMAL ->
                 ((BigDecimal) value)
                         .setScale(column.sqlType().scale(), upper ? RoundingMode.CEILING : RoundingMode.FLOOR);
-            case INTEGER, DATE -> fitsInt((Long) value) ? (Object) (int) (long) (Long) value : null;
+            case INTEGER, DATE -> PartitionValues.fitsInt((Long) value) ? (Object) (int) (long) (Long) value : null;
             case BIGINT, TIME, TIMESTAMP, INSTANT -> value;
             case FLOAT -> null;
             case DOUBLE -> (Double) value != 0 ? value : (Object) (upper ? 0.0 : -0.0);
             case BINARY -> ByteBuffer.wrap((byte[]) value);
             case FORMATTED, UUID -> null;
         };
-    }
-
-    private static boolean fitsInt(long value) {
-        return value == (int) value;
     }
 }

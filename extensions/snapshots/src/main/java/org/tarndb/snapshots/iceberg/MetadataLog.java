@@ -60,6 +60,14 @@ public interface MetadataLog {
     /** Returns the latest version, or empty if the table does not exist. */
     Optional<Version> latest(String table);
 
+    /**
+     * Updates the version hint if a publisher crashed or failed before writing it, or wrote it late. A failure is only
+     * a warning. Does nothing if the log is read-only.
+     *
+     * @param latest a recent result of {@link #latest}
+     */
+    void repairHint(Version latest);
+
     /** Returns the specified version, if it exists. */
     Optional<Version> version(String table, long version);
 

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ExternalManifestLog;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestDraft;
@@ -14,6 +17,7 @@ import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
 import org.tarndb.snapshots.manifest.OutcomeVerifier;
 import org.tarndb.snapshots.manifest.ProtocolListener;
 import org.tarndb.snapshots.manifest.PutResult;
+import org.tarndb.snapshots.manifest.VersionHint;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -28,14 +32,25 @@ public final class ProtocolMetadataLog implements MetadataLog {
     private final CommitAuthority authority;
     private final IcebergLocations locations;
     private final OutcomeVerifier verifier;
+    private final @Nullable VersionHint hint;
+
+    /** The keys of the versions whose hint was checked, because a statement loads a version several times. */
+    private final Set<String> checkedHints = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an adapter for a manifest log.
      *
      * @param commitStore a view of {@code objects} for {@link #commit}, which may get a grace period after cancellation
+     * @param hint null if the caller must not write
      */
     public ProtocolMetadataLog(
-            ObjectStore objects, ObjectStore commitStore, ManifestLog log, CommitAuthority authority, Env env) {
+            ObjectStore objects,
+            ObjectStore commitStore,
+            ManifestLog log,
+            CommitAuthority authority,
+            @Nullable VersionHint hint,
+            Env env) {
+        this.hint = hint;
         this.objects = objects;
         this.commitStore = commitStore;
         this.log = log;
@@ -52,13 +67,19 @@ public final class ProtocolMetadataLog implements MetadataLog {
                 objects,
                 new ExternalManifestLog(manifests, env.entropy(), listener),
                 CommitAuthority.MANIFEST_STORE,
+                new VersionHint(listener),
                 env);
     }
 
     /** Creates a log that commits with the object store's put-if-absent operation. */
     public static ProtocolMetadataLog of(ObjectStore objects, Env env, ProtocolListener listener) {
         return new ProtocolMetadataLog(
-                objects, objects, new ObjectStoreOnlyLog(listener), CommitAuthority.OBJECT_STORE, env);
+                objects,
+                objects,
+                new ObjectStoreOnlyLog(listener),
+                CommitAuthority.OBJECT_STORE,
+                new VersionHint(listener),
+                env);
     }
 
     private ManifestTable manifests(String table) {
@@ -72,6 +93,13 @@ public final class ProtocolMetadataLog implements MetadataLog {
     @Override
     public Optional<Version> latest(String table) {
         return log.getLatestManifestLocation(manifests(table)).map(found -> new Version(table, found));
+    }
+
+    @Override
+    public void repairHint(Version latest) {
+        if (hint != null && checkedHints.add(latest.key())) {
+            hint.repair(manifests(latest.table()), latest.version());
+        }
     }
 
     @Override
@@ -106,6 +134,17 @@ public final class ProtocolMetadataLog implements MetadataLog {
 
     private Outcome put(List<Claim> claims) {
         List<ManifestDraft> drafts = claims.stream().map(this::draft).toList();
+        Outcome outcome = putDrafts(drafts);
+        if (hint != null && outcome instanceof Outcome.Committed) {
+            for (ManifestDraft draft : drafts) {
+                hint.repairAfterCommit(log, draft.table(), draft.version());
+                checkedHints.add(draft.table().prefix() + ManifestNaming.ICEBERG_PATHS.finalPath(draft.version()));
+            }
+        }
+        return outcome;
+    }
+
+    private Outcome putDrafts(List<ManifestDraft> drafts) {
         PutResult result;
         try {
             result = log.put(drafts, Cancellation.never());

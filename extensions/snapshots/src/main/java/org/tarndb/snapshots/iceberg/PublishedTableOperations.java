@@ -64,8 +64,8 @@ public final class PublishedTableOperations implements TableOperations {
     }
 
     /**
-     * Loads the latest metadata. A missing file may have expired concurrently, so loading is retried as long as the
-     * version advances. Otherwise the table is corrupted.
+     * Loads the latest metadata and completes its commit if that was interrupted. A missing file may have expired
+     * concurrently, so loading is retried as long as the version advances. Otherwise the table is corrupted.
      */
     @Override
     public @Nullable TableMetadata refresh() {
@@ -75,6 +75,9 @@ public final class PublishedTableOperations implements TableOperations {
             try {
                 latest = log.latest(table);
                 load(latest);
+                if (metadata != null && metadata.properties().containsKey(CommitAuthority.PROPERTY)) {
+                    latest.ifPresent(log::repairHint); // the hints of other programs' tables are left alone
+                }
                 return metadata;
             } catch (TarnException e) {
                 long version = latest.map(Version::version).orElse(0L);

@@ -16,6 +16,7 @@ import org.tarndb.storage.codec.KeyWriter;
  */
 public final class LayoutKeys {
     private static final byte[] NO_VALUE = {0};
+    private static final byte[] NO_PARTITION = {2};
     private static final byte[] NEGATIVE_ZERO = {0};
     private static final byte[] OTHER_NUMBER = {1};
 
@@ -36,7 +37,10 @@ public final class LayoutKeys {
     public byte[] of(byte[] rowKey, @Nullable Object[] values) {
         writer.reset();
         PartitionKey partition = partitioner.of(values);
-        for (int i = 0; i < partitionTypes.size(); i++) {
+        if (partition == null) {
+            writer.putRaw(NO_PARTITION);
+        }
+        for (int i = 0; partition != null && i < partitionTypes.size(); i++) {
             writePartition(partitionTypes.get(i), partition.get(i, Object.class));
         }
         for (SortColumn sort : sorts) {

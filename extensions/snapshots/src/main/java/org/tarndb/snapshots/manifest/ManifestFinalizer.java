@@ -2,7 +2,6 @@ package org.tarndb.snapshots.manifest;
 
 import java.util.Arrays;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ProtocolListener.Step;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.error.TarnException;
@@ -85,14 +84,7 @@ final class ManifestFinalizer {
         }
     }
 
-    void writeHint(ManifestTable table, long version, @Nullable String path, byte[] content) {
-        if (path == null || ManifestNaming.isDetached(version)) {
-            return;
-        }
-        try {
-            ManifestObjects.put(table, path, content);
-        } catch (TarnException e) {
-            listener.warning(table, version, Step.WRITE_HINT, e);
-        }
+    void writeHint(ManifestTable table, long version) {
+        new VersionHint(listener).write(table, version);
     }
 }

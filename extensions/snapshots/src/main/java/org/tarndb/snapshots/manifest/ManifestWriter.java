@@ -1,7 +1,5 @@
 package org.tarndb.snapshots.manifest;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -137,9 +135,7 @@ final class ManifestWriter {
             }
         }
         for (StagedDraft entry : staged) {
-            String hint = entry.table().naming().hintPath().orElse(null);
-            byte[] text = Long.toString(entry.draft().version()).getBytes(US_ASCII);
-            finalizer.writeHint(entry.table(), entry.draft().version(), hint, text);
+            finalizer.writeHint(entry.table(), entry.draft().version());
         }
         return new PutResult.Committed(locations);
     }

@@ -1,12 +1,9 @@
 package org.tarndb.snapshots.manifest;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import org.tarndb.snapshots.manifest.ProtocolListener.Step;
 import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.storage.error.Cancellation;
@@ -21,10 +18,10 @@ import org.tarndb.storage.error.TarnException;
  * that stalls between them may publish to a table that was dropped and recreated in the meantime.
  */
 public final class ObjectStoreOnlyLog implements ManifestLog {
-    private final ProtocolListener listener;
+    private final VersionHint hint;
 
     public ObjectStoreOnlyLog(ProtocolListener listener) {
-        this.listener = listener;
+        this.hint = new VersionHint(listener);
     }
 
     @Override
@@ -98,7 +95,7 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
                 created = ManifestObjects.head(table, path);
             }
             ObjectInfo object = created.orElseThrow(() -> ProtocolErrors.notFound(table, draft.version(), path));
-            writeHint(draft);
+            hint.write(table, draft.version());
             return new PutResult.Committed(
                     List.of(ManifestObjects.location(draft.version(), path, draft.sha256(), object)));
         } catch (TarnException e) {
@@ -112,19 +109,6 @@ public final class ObjectStoreOnlyLog implements ManifestLog {
     /** Returns whether the put definitely failed. OBJECT_NOT_IN_STATE means that the key cannot hold an object. */
     private static boolean isDefiniteFailure(TarnException e) {
         return e.code() == ErrorCode.OBJECT_NOT_IN_STATE || e.getCause() instanceof NotWrittenException;
-    }
-
-    private void writeHint(ManifestDraft draft) {
-        Optional<String> hint = draft.table().naming().hintPath();
-        if (hint.isEmpty() || draft.isDetached()) {
-            return;
-        }
-        try {
-            byte[] text = Long.toString(draft.version()).getBytes(US_ASCII);
-            ManifestObjects.put(draft.table(), hint.get(), text);
-        } catch (TarnException e) {
-            listener.warning(draft.table(), draft.version(), Step.WRITE_HINT, e);
-        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Properties;
+import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
@@ -45,7 +46,21 @@ final class DriverConnections implements ConnectionSource {
         this.url = url;
         this.properties = properties;
         this.clock = clock;
-        this.driver = DriverManager.getDriver(url);
+        this.driver = findDriver(url);
+    }
+
+    /** Also finds a driver whose jar was added after {@link DriverManager} was initialized, as in Spark. */
+    private static Driver findDriver(String url) throws SQLException {
+        try {
+            return DriverManager.getDriver(url);
+        } catch (SQLException e) {
+            for (Driver driver : ServiceLoader.load(Driver.class, DriverConnections.class.getClassLoader())) {
+                if (driver.acceptsURL(url)) {
+                    return driver;
+                }
+            }
+            throw e;
+        }
     }
 
     @Override

@@ -3,6 +3,8 @@ package org.tarndb.snapshots.manifeststore;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
@@ -76,7 +78,7 @@ final class SecretRedactor {
 
     /** Returns the exception if its whole chain is free of secrets, otherwise a redacted copy without causes. */
     SQLException redact(SQLException e) {
-        if (isClean(e)) {
+        if (isClean(e, Collections.newSetFromMap(new IdentityHashMap<>()))) {
             return e;
         }
         SQLException redacted = new SQLException(redact(e.getMessage()), e.getSQLState(), e.getErrorCode());
@@ -84,20 +86,21 @@ final class SecretRedactor {
         return redacted;
     }
 
-    private boolean isClean(Throwable e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+    /** Checks the exceptions that are not in {@code visited}. A chain can have cycles, as with a locked H2 database. */
+    private boolean isClean(Throwable e, Set<Throwable> visited) {
+        for (Throwable cause = e; cause != null && visited.add(cause); cause = cause.getCause()) {
             String message = cause.getMessage();
             if (message != null && !redact(message).equals(message)) {
                 return false;
             }
             for (Throwable suppressed : cause.getSuppressed()) {
-                if (!isClean(suppressed)) {
+                if (!isClean(suppressed, visited)) {
                     return false;
                 }
             }
             if (cause instanceof SQLException sql
                     && sql.getNextException() != null
-                    && !isClean(sql.getNextException())) {
+                    && !isClean(sql.getNextException(), visited)) {
                 return false;
             }
         }

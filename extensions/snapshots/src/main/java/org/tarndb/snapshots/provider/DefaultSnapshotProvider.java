@@ -27,6 +27,7 @@ import org.tarndb.snapshots.objectstore.ObjectStores;
 import org.tarndb.snapshots.publication.PublicationBackend;
 import org.tarndb.snapshots.publication.PublicationScheduler;
 import org.tarndb.snapshots.publication.PublishRequest;
+import org.tarndb.snapshots.publication.TableOwner;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.PublishJob;
 import org.tarndb.snapshots.table.PublishOptions;
@@ -91,7 +92,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     new PublishJob.Target(table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
         }
         UUID id = request.call().env().entropy().nextUuid();
-        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets);
+        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets, request.takeoverId());
         try (TableHandle target =
                 TableHandle.openForWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
             PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
@@ -258,13 +259,23 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     @Override
     public ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
+        return expire(call, location, policy, orphansOlderThan, null);
+    }
+
+    @Override
+    public ExpiredSnapshots expire(
+            SnapshotCall call,
+            SnapshotLocation location,
+            RetentionPolicy policy,
+            @Nullable Duration orphansOlderThan,
+            @Nullable TableOwner owner) {
         // A publication passes all its options, so strip the layout options.
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
         return translate(location, () -> {
             try (TableHandle target =
                     TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
-                SnapshotExpiry expiry = new SnapshotExpiry(call, target);
+                SnapshotExpiry expiry = new SnapshotExpiry(call, target, owner);
                 return ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan));
             }
         });
@@ -290,7 +301,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
         forEachRegistered(call, destination, tables, ManifestLog::unregister);
     }
 
-    /** Applies an action to each table that uses a manifest store. */
+    /** Applies an action to each table that uses a manifest store, and repairs its version hint. */
     private void forEachRegistered(
             SnapshotCall call,
             SnapshotLocation destination,
@@ -305,6 +316,9 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     : TableFormat.find(tableLocation.format()).naming();
             try (TableHandle target = TableHandle.openForRead(call, tableLocation, stores(call))) {
                 action.accept(target.manifests(), target.table(tableLocation.prefix(), naming));
+                if (tableLocation.isIceberg()) {
+                    target.log().latest(tableLocation.prefix()).ifPresent(target.log()::repairHint);
+                }
             }
             call.cancellation().throwIfCancelled();
         }
@@ -345,6 +359,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                 published.add(format.publish(new TableExport(
                         call,
                         request.databaseId(),
+                        request.takeoverId(),
                         id,
                         locations.size(),
                         request.version(),

@@ -26,6 +26,8 @@ import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.iceberg.SnapshotManifests;
 import org.tarndb.snapshots.manifest.OrphanCollector;
 import org.tarndb.snapshots.provider.TableHandle.WarningFormatter;
+import org.tarndb.snapshots.publication.TableOwner;
+import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
@@ -45,11 +47,14 @@ import org.tarndb.txn.snapshot.SnapshotCall;
 final class SnapshotExpiry {
     private final SnapshotCall call;
     private final TableHandle table;
+    private final @Nullable TableOwner owner;
     private int expired;
     private long files;
     private long bytes;
 
-    SnapshotExpiry(SnapshotCall call, TableHandle table) {
+    /** Creates an expiry that fails unless {@code owner} is null or owns the table. */
+    SnapshotExpiry(SnapshotCall call, TableHandle table, @Nullable TableOwner owner) {
+        this.owner = owner;
         this.call = call;
         this.table = table;
     }
@@ -58,6 +63,9 @@ final class SnapshotExpiry {
     ExpiredSnapshots expire(RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
         TableHistory history = TableHistory.read(table);
         history.requireWritable();
+        if (owner != null) {
+            owner.requireOwns(history.metadata().location(), history.metadata().properties());
+        }
         requireDeletable(history.metadata());
         List<TableHistory.Entry> expiredEntries = expiredEntries(history, policy);
         call.cancellation().throwIfCancelled();
@@ -111,12 +119,17 @@ final class SnapshotExpiry {
                 .toList();
     }
 
-    /** Returns the metadata versions that are neither the latest nor those of retained snapshots, oldest first. */
+    /**
+     * Returns the metadata versions that are no longer needed, oldest first. The version of the latest takeover stays,
+     * so that a stalled put-if-absent of the previous owner cannot recreate it.
+     */
     private List<Long> obsoleteVersions() {
         List<Long> versions = table.manifests().versions(table.table());
         // Read the history after the listing so that it covers every listed version.
         Set<Long> retained = new HashSet<>();
-        TableHistory.read(table).entries().forEach(entry -> retained.add(entry.version()));
+        TableHistory history = TableHistory.read(table);
+        history.entries().forEach(entry -> retained.add(entry.version()));
+        retained.add(history.metadata().propertyAsLong(SnapshotProperties.TAKEOVER_VERSION, 0));
         return versions.subList(0, Math.max(0, versions.size() - 1)).stream()
                 .filter(version -> !retained.contains(version))
                 .toList();

@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.provider;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
 import org.tarndb.snapshots.manifest.ProtocolListener;
+import org.tarndb.snapshots.manifest.VersionHint;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.StoreCancellation;
@@ -40,12 +43,25 @@ final class TableHandle implements AutoCloseable {
     private final ManifestLog manifests;
     private final MetadataLog log;
 
+    /** The last hint failure of each table. A hint is written several times, so only that one is reported. */
+    private final Map<String, Runnable> hintWarnings = new ConcurrentHashMap<>();
+
+    /** Readers also repair hints, but often lack the permission, which is not worth a warning. */
+    private boolean reportsHints;
+
     private TableHandle(
             SnapshotCall call,
             TableLocation tableLocation,
             ResourceCache.Lease<ObjectStore> objectLease,
             ResourceCache.@Nullable Lease<ExternalManifestStore> manifestLease) {
-        ProtocolListener warnings = new WarningFormatter(call.warnings());
+        ProtocolListener formatter = new WarningFormatter(call.warnings());
+        ProtocolListener warnings = (table, version, step, cause) -> {
+            if (step == ProtocolListener.Step.WRITE_HINT) {
+                hintWarnings.put(table.base(), () -> formatter.warning(table, version, step, cause));
+            } else {
+                formatter.warning(table, version, step, cause);
+            }
+        };
         this.tableLocation = tableLocation;
         this.objectLease = objectLease;
         this.manifestLease = manifestLease;
@@ -56,7 +72,8 @@ final class TableHandle implements AutoCloseable {
         this.manifests = manifestLease == null
                 ? new ObjectStoreOnlyLog(warnings)
                 : new ExternalManifestLog(manifestLease.get(), call.env().entropy(), warnings);
-        this.log = new ProtocolMetadataLog(store, commitStore, manifests, tableLocation.authority(), call.env());
+        VersionHint hint = call.access().isReadOnly() ? null : new VersionHint(warnings);
+        this.log = new ProtocolMetadataLog(store, commitStore, manifests, tableLocation.authority(), hint, call.env());
     }
 
     /**
@@ -65,11 +82,13 @@ final class TableHandle implements AutoCloseable {
      * @throws TarnException OBJECT_STORE_FAILED, OBJECT_STORE_UNSAFE, MANIFEST_STORE_FAILED or INVALID_PARAMETER_VALUE
      */
     static TableHandle openForWrite(SnapshotCall call, TableLocation tableLocation, StoreCache stores) {
-        return open(
+        TableHandle handle = open(
                 call,
                 tableLocation,
                 stores,
                 store -> stores.probes().check(store, tableLocation.prefix(), tableLocation.storeOptions()));
+        handle.reportsHints = true;
+        return handle;
     }
 
     /** Opens the stores without the probe, which would need write permission. */
@@ -176,7 +195,9 @@ final class TableHandle implements AutoCloseable {
         try (objectLease;
                 manifestLease;
                 grace) {
-            // Closes every resource even if one of them throws.
+            if (reportsHints) {
+                hintWarnings.values().forEach(Runnable::run);
+            }
         }
     }
 
@@ -249,7 +270,7 @@ final class TableHandle implements AutoCloseable {
                             + " (a later EXPIRE SNAPSHOTS deletes it)";
                 case WRITE_HINT ->
                     "version " + version + " of " + table
-                            + " is published, but the version hint could not be updated (the next commit rewrites it)";
+                            + " is published, but the version hint could not be updated (the next access repairs it)";
                 case ADOPT_VERSION ->
                     "version " + version + " of " + table
                             + " could not be added to the manifest store (the next read retries)";

@@ -15,9 +15,17 @@ public interface PublicationBackend {
     /** Publishes a new version of each table. The snapshots are durable and visible on return. */
     List<PublishedTable> publish(PublishRequest request);
 
-    /** Expires versions as specified by {@link org.tarndb.txn.snapshot.SnapshotProvider#expire}. */
+    /**
+     * Expires versions as specified by {@link org.tarndb.txn.snapshot.SnapshotProvider#expire}.
+     *
+     * @param owner the table that must own the location, or null to skip that check
+     */
     ExpiredSnapshots expire(
-            SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan);
+            SnapshotCall call,
+            SnapshotLocation location,
+            RetentionPolicy policy,
+            @Nullable Duration orphansOlderThan,
+            @Nullable TableOwner owner);
 
     /**
      * Finalizes the pending versions of a dropped publication and deletes its manifest store rows. The tables remain

@@ -149,8 +149,11 @@ public final class PublicationScheduler implements PublicationService {
 
     @Override
     public List<PublishedTable> publish(
-            Function<Catalog, List<TableDef>> tables, SnapshotLocation location, SnapshotCall call) {
-        return publisher.publishLatest(null, tables, location, call).tables();
+            Function<Catalog, List<TableDef>> tables,
+            SnapshotLocation location,
+            @Nullable String takeoverId,
+            SnapshotCall call) {
+        return publisher.publishLatest(null, tables, location, takeoverId, call).tables();
     }
 
     @Override

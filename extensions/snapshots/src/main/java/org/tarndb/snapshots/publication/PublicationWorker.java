@@ -44,6 +44,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 final class PublicationWorker {
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
+    private final String databaseId;
     private final Env env;
     private final ExternalAccess access;
     private final Supplier<DatabaseVersion> confirmed;
@@ -89,6 +90,7 @@ final class PublicationWorker {
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
+        this.databaseId = source.id().toString();
         this.env = source.env();
         this.access = source.access();
         this.confirmed = source.confirmed();
@@ -280,31 +282,45 @@ final class PublicationWorker {
      */
     private void publishAndExpire(PublicationDef publication, SnapshotCall call, @Nullable Duration orphansOlderThan) {
         SnapshotLocation location = SnapshotLocation.of(publication);
+        long warnings = tracker.status().warnings();
         Instant time = call.env().clock().now();
-        Publisher.Published result =
-                publisher.publishLatest(publication.name(), catalog -> tables(publication, catalog), location, call);
+        Publisher.Published result = publisher.publishLatest(
+                publication.name(), catalog -> tables(publication, catalog), location, null, call);
         long files = 0;
         long rows = 0;
         long bytes = 0;
-        for (PublishedTable table : result.tables()) {
+        Catalog publishedCatalog = result.version().catalog();
+        List<TableDef> sources = tables(publication, publishedCatalog);
+        for (int i = 0; i < sources.size(); i++) {
+            PublishedTable table = result.tables().get(i);
             files += table.files();
             rows += table.rows();
             bytes += table.bytes();
-            expire(publication, table, call, orphansOlderThan);
+            expire(
+                    publication,
+                    table,
+                    new TableOwner(databaseId, publishedCatalog, sources.get(i)),
+                    call,
+                    orphansOlderThan);
         }
-        published = result.version();
+        // A warning means that a step is incomplete, so the next run must visit the location even without changes.
+        published = tracker.status().warnings() == warnings ? result.version() : null;
         tracker.recordSuccess(new LastRun(time, result.version().csn(), files, rows, bytes));
     }
 
     private void expire(
-            PublicationDef publication, PublishedTable table, SnapshotCall call, @Nullable Duration orphansOlderThan) {
+            PublicationDef publication,
+            PublishedTable table,
+            TableOwner owner,
+            SnapshotCall call,
+            @Nullable Duration orphansOlderThan) {
         if (publication.keepVersions() == 0 && publication.keepMillis() == 0) {
             return;
         }
         RetentionPolicy policy = new RetentionPolicy(
                 Math.max(1, publication.keepVersions()),
                 publication.keepMillis() == 0 ? null : Duration.ofMillis(publication.keepMillis()));
-        backend.expire(call, new SnapshotLocation(table.uri(), publication.options()), policy, orphansOlderThan);
+        backend.expire(call, new SnapshotLocation(table.uri(), publication.options()), policy, orphansOlderThan, owner);
     }
 
     private static List<TableDef> tables(PublicationDef publication, Catalog catalog) {

@@ -53,15 +53,17 @@ final class Publisher {
      *
      * @param publication the publication name, or null for a PUBLISH statement
      * @param tables resolves the tables in the catalog of the version being published
+     * @param takeoverId the ID under which to take over the locations first, or null
      */
     Published publishLatest(
             @Nullable String publication,
             Function<Catalog, List<TableDef>> tables,
             SnapshotLocation location,
+            @Nullable String takeoverId,
             SnapshotCall call) {
 
         try (Pin pin = source.stores().pin()) {
-            return publishPinned(publication, tables, location, call);
+            return publishPinned(publication, tables, location, takeoverId, call);
         }
     }
 
@@ -69,6 +71,7 @@ final class Publisher {
             @Nullable String publication,
             Function<Catalog, List<TableDef>> tables,
             SnapshotLocation location,
+            @Nullable String takeoverId,
             SnapshotCall call) {
         DatabaseVersion first = source.confirmed().get();
         RunProgress run = runs.begin(publication, location, tables.apply(first.catalog()));
@@ -84,6 +87,7 @@ final class Publisher {
                             version,
                             current,
                             location,
+                            attempt == 1 ? takeoverId : null,
                             run,
                             source.tipCsn(),
                             cache);

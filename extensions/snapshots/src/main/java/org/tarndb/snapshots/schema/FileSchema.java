@@ -25,7 +25,12 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
     /** Derives the file schema from a table definition. */
     public static FileSchema of(TableDef table) {
-        return new Builder(table).build();
+        return of(table, FieldIds.INITIAL);
+    }
+
+    /** Derives the file schema of a table at a location that may have been taken over. */
+    public static FileSchema of(TableDef table, FieldIds fieldIds) {
+        return new Builder(table, fieldIds).build();
     }
 
     public List<Integer> fieldIds() {
@@ -66,10 +71,12 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
 
     private static final class Builder {
         private final TableDef table;
+        private final FieldIds fieldIds;
         private final List<FileColumn> columns = new ArrayList<>();
         private final Set<String> usedNames = new HashSet<>();
 
-        Builder(TableDef table) {
+        Builder(TableDef table, FieldIds fieldIds) {
+            this.fieldIds = fieldIds;
             this.table = table;
             table.columns().forEach(column -> usedNames.add(column.name()));
         }
@@ -85,12 +92,12 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
                 add(ordinal);
             }
             table.primaryKey().forEach(ordinal -> key.add(valueId(ordinal)));
-            return new FileSchema(columns, FieldIds.last(table.lastColumnId()), key);
+            return new FileSchema(columns, fieldIds.last(table.lastColumnId()), key);
         }
 
         private int valueId(int ordinal) {
             SqlType type = table.columns().get(ordinal).type();
-            return FieldIds.ofValue(table.columnId(ordinal), FileType.of(type));
+            return fieldIds.ofValue(table.columnId(ordinal), FileType.of(type));
         }
 
         private void add(int ordinal) {
@@ -106,39 +113,6 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
                 name += "_";
             }
             return name;
-        }
-    }
-
-    /**
-     * The mapping from column IDs to Iceberg field IDs.
-     *
-     * <p>Column IDs survive renames and are never reused, so the mapping needs no stored state. Each column owns several
-     * consecutive field IDs. A type change that Iceberg cannot treat as widening switches to another of them, so readers
-     * see a new field.
-     */
-    private static final class FieldIds {
-        /** The hidden key of a table without a primary key. */
-        static final int ROW_ID = 1;
-
-        private static final int FIRST = 8;
-        private static final int IDS_PER_COLUMN = 4;
-
-        private static final int FORMATTED_OFFSET = 2;
-
-        private FieldIds() {}
-
-        static int ofValue(int columnId, FileType type) {
-            int id = Math.addExact(FIRST, Math.multiplyExact(columnId, IDS_PER_COLUMN));
-            return type == FileType.FORMATTED ? id + FORMATTED_OFFSET : id;
-        }
-
-        static boolean belongToSameColumn(int id, int other) {
-            return id >= FIRST && other >= FIRST && (id - FIRST) / IDS_PER_COLUMN == (other - FIRST) / IDS_PER_COLUMN;
-        }
-
-        /** Returns the highest field ID reserved for columns up to {@code lastColumnId}. */
-        static int last(int lastColumnId) {
-            return ofValue(lastColumnId + 1, FileType.INSTANT) - 1;
         }
     }
 }

@@ -18,7 +18,11 @@ public final class RowConverter {
     private final Role[] roles;
 
     public RowConverter(TableDef table) {
-        this.schema = FileSchema.of(table);
+        this(table, FieldIds.INITIAL);
+    }
+
+    public RowConverter(TableDef table, FieldIds fieldIds) {
+        this.schema = FileSchema.of(table, fieldIds);
         this.layout = table.layout();
         this.keyCodec = table.keyCodec();
         this.roles = schema.columns().stream().map(FileColumn::role).toArray(Role[]::new);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.PartitionKey;
@@ -78,11 +79,15 @@ final class DataFileWriter implements AutoCloseable {
         order = sortOrder;
     }
 
-    /** Finishes the open file if the partition changes. Must be called before each row of a partitioned table. */
-    void setPartition(PartitionKey next) {
-        if (!next.equals(partition)) {
+    /**
+     * Finishes the open file if the partition changes. Must be called before each row of a partitioned table.
+     *
+     * @param next null for a row that has no partition
+     */
+    void setPartition(@Nullable PartitionKey next) {
+        if (!Objects.equals(next, partition)) {
             endFile();
-            partition = next.copy();
+            partition = next == null ? null : next.copy();
         }
     }
 
@@ -102,7 +107,8 @@ final class DataFileWriter implements AutoCloseable {
         if (writer != null) {
             FileSummary summary = writer.finish();
             openWriter = null;
-            dataFiles.add(IcebergFiles.dataFile(summary, upload(summary, "data"), spec, partition, order));
+            PartitionSpec fileSpec = partition == null && spec.isPartitioned() ? PartitionSpec.unpartitioned() : spec;
+            dataFiles.add(IcebergFiles.dataFile(summary, upload(summary, "data"), fileSpec, partition, order));
         }
     }
 
@@ -120,7 +126,8 @@ final class DataFileWriter implements AutoCloseable {
         }
         FileSummary summary = writer.finish();
         openWriter = null;
-        deleteFiles.add(IcebergFiles.positionDeletes(summary, upload(summary, "deletes"), dataFile, spec));
+        PartitionSpec fileSpec = dataFile.specId() == spec.specId() ? spec : PartitionSpec.unpartitioned();
+        deleteFiles.add(IcebergFiles.positionDeletes(summary, upload(summary, "deletes"), dataFile, fileSpec));
     }
 
     private ParquetTableWriter begin(List<FileColumn> columns, ParquetOptions format) {

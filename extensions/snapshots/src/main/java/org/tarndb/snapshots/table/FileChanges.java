@@ -84,7 +84,9 @@ final class FileChanges {
         StructLikeSet partitions = StructLikeSet.create(iceberg.spec().partitionType());
         long bytes = 0;
         for (LiveFile file : published) {
-            partitions.add(file.data().partition());
+            if (file.data().specId() == iceberg.spec().specId()) {
+                partitions.add(file.data().partition());
+            }
             bytes += file.data().fileSizeInBytes();
         }
         return published.size() > FILES_PER_PARTITION * partitions.size()

@@ -2,6 +2,7 @@ package org.tarndb.snapshots.table;
 
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.storage.version.DatabaseVersion;
 
@@ -10,8 +11,19 @@ import org.tarndb.storage.version.DatabaseVersion;
  *
  * @param id recorded in each table's snapshot so that readers can match them
  * @param version the confirmed version to publish
+ * @param takeoverId the ID under which to take over the locations first, or null
  */
-public record PublishJob(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
+public record PublishJob(
+        UUID id,
+        String databaseId,
+        DatabaseVersion version,
+        List<Target> targets,
+        @Nullable String takeoverId) {
+    /** Creates a job without a takeover. */
+    public PublishJob(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
+        this(id, databaseId, version, targets, null);
+    }
+
     /**
      * A table and its destination.
      *

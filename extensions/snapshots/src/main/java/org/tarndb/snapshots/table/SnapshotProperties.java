@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.table;
 
-/** The Iceberg properties that record the origin of a published table. */
+import org.tarndb.snapshots.publication.TableOwner;
+
+/** The Iceberg properties that record the origin of a published table. {@link TableOwner} defines the rest. */
 public final class SnapshotProperties {
     /** Snapshot property: the CSN of the source database version. */
     public static final String CSN = "tarn.csn";
@@ -10,12 +12,12 @@ public final class SnapshotProperties {
     public static final String TABLES = "tarn.publication-tables";
     /** Snapshot property: the metadata version that added the snapshot. */
     public static final String VERSION = "tarn.version";
-    /** Table property: the ID of the source database. */
-    public static final String DATABASE = "tarn.database-id";
-    /** Table property: the ID of the source table, which is never reused. */
-    public static final String TABLE = "tarn.table-id";
-    /** Table property: the name of the source table when it was last published. */
-    public static final String NAME = "tarn.table-name";
+    /** Table property: the metadata version that the latest takeover committed. */
+    public static final String TAKEOVER_VERSION = "tarn.takeover-version";
+
+    /** Table property: the mapping from column IDs to field IDs since the latest takeover. */
+    static final String FIELD_IDS = "tarn.field-ids";
+
     /** Table property: the field IDs of the row key, in key order. */
     public static final String ROW_KEY = "tarn.row-key";
 

@@ -1,8 +1,10 @@
 package org.tarndb.snapshots.table;
 
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.apache.iceberg.PartitionSpec;
@@ -12,8 +14,12 @@ import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.types.Types.NestedField;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations;
+import org.tarndb.snapshots.publication.TableOwner;
+import org.tarndb.snapshots.schema.FieldIds;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.FileType;
@@ -29,32 +35,29 @@ final class TableIdentity {
     /** The length of Iceberg's metadata log. Files that drop out of the log are not deleted. */
     private static final String PREVIOUS_VERSIONS = "100";
 
-    private final String databaseId;
+    private final TableOwner owner;
     private final TableDef table;
     private final FileSchema schema;
 
-    TableIdentity(String databaseId, TableDef table, FileSchema schema) {
-        this.databaseId = databaseId;
-        this.table = table;
+    TableIdentity(TableOwner owner, FileSchema schema) {
+        this.owner = owner;
+        this.table = owner.table();
         this.schema = schema;
     }
 
+    /** Returns the mapping that the owner of a table uses. {@code base} is null for a new table. */
+    static FieldIds fieldIds(@Nullable TableMetadata base) {
+        String text = base == null ? null : base.properties().get(SnapshotProperties.FIELD_IDS);
+        return text == null ? FieldIds.INITIAL : FieldIds.parse(text);
+    }
+
     private Map<String, String> properties() {
-        return Map.of(
-                SnapshotProperties.DATABASE,
-                databaseId,
-                SnapshotProperties.TABLE,
-                String.valueOf(table.id()),
-                SnapshotProperties.NAME,
-                table.name().toString(),
-                SnapshotProperties.ROW_KEY,
-                rowKey(),
-                SnapshotProperties.TEXT_FORMS,
-                textForms(),
-                TableProperties.METADATA_PREVIOUS_VERSIONS_MAX,
-                PREVIOUS_VERSIONS,
-                TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED,
-                "false");
+        Map<String, String> properties = new HashMap<>(owner.properties());
+        properties.put(SnapshotProperties.ROW_KEY, rowKey());
+        properties.put(SnapshotProperties.TEXT_FORMS, textForms());
+        properties.put(TableProperties.METADATA_PREVIOUS_VERSIONS_MAX, PREVIOUS_VERSIONS);
+        properties.put(TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED, "false");
+        return properties;
     }
 
     /** Describes the types whose published text can change while the stored rows do not. */
@@ -110,35 +113,64 @@ final class TableIdentity {
         return TableMetadataParser.fromJson(TableMetadataParser.toJson(built));
     }
 
-    /** Throws OBJECT_NOT_IN_STATE if the metadata belongs to a different source table. */
-    void requireSame(TableMetadata base) {
-        requireProperty(base, SnapshotProperties.DATABASE, databaseId);
-        requireProperty(base, SnapshotProperties.TABLE, String.valueOf(table.id()));
+    /**
+     * Returns metadata that names this table as the owner. The snapshots, tags, schema and layout are unchanged.
+     *
+     * @param base the latest metadata, or null to create the table
+     * @param version the metadata version that the result will have
+     */
+    TableMetadata takeOver(PublishedTableOperations operations, @Nullable TableMetadata base, String id, long version) {
+        Map<String, String> properties = new HashMap<>(owner.properties());
+        properties.put(TableOwner.TAKEOVER, id);
+        properties.put(SnapshotProperties.TAKEOVER_VERSION, String.valueOf(version));
+        if (base != null) {
+            owner.requireTarnTable(base.location(), base.properties());
+            properties.put(SnapshotProperties.FIELD_IDS, matchFields(base).format());
+        }
+        return TableMetadata.buildFrom(base == null ? create(operations) : base)
+                .setProperties(properties)
+                .build();
     }
 
-    private void requireProperty(TableMetadata base, String name, String expected) {
-        String found = base.property(name, "none");
-        if (!found.equals(expected)) {
-            throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE,
-                            "location \"" + base.location() + "\" does not belong to table \"" + table.name() + "\"")
-                    .withDetail("Property " + name + " is " + found + ", expected " + expected + ".")
-                    .withHint("Publish the table to another location.");
+    /** Maps each column to the published field of the same name and type, and all others to unused field IDs. */
+    private FieldIds matchFields(TableMetadata base) {
+        FieldIds fieldIds = FieldIds.after(base.lastColumnId());
+        for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
+            FileColumn column = schema.columns().get(schema.indexOf(schema.valueFieldId(ordinal)));
+            NestedField field = base.schema().asStruct().field(column.name());
+            if (field != null && field.type().equals(IcebergSchemas.type(column))) {
+                fieldIds = fieldIds.with(table.columnId(ordinal), column.fileType(), field.fieldId());
+            }
         }
+        return fieldIds;
+    }
+
+    /** Returns whether the current snapshot predates the latest takeover, so that its CSN and files are unrelated. */
+    private static boolean isInherited(TableMetadata base) {
+        Snapshot current = base.currentSnapshot();
+        return current != null
+                && !Objects.equals(
+                        base.properties().get(TableOwner.TAKEOVER),
+                        current.summary().get(TableOwner.TAKEOVER));
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if the metadata belongs to a different source table. */
+    void requireSame(TableMetadata base) {
+        owner.requireOwns(base.location(), base.properties());
     }
 
     /** Throws PUBLICATION_OUTDATED if a database version newer than {@code csn} is already published. */
     void requireNotOlder(TableMetadata base, long csn) {
         Snapshot current = base.currentSnapshot();
-        long published = current == null ? -1 : csnOf(current);
+        long published = current == null || isInherited(base) ? -1 : csnOf(current);
         if (published > csn) {
             throw new TarnException(
                             ErrorCode.PUBLICATION_OUTDATED,
                             "a newer version of table \"" + table.name() + "\" is already published at \""
                                     + base.location() + "\"")
                     .withDetail("The published CSN is " + published + ", but this version has CSN " + csn + ".")
-                    .withHint(
-                            "Retry. If this database is an outdated copy or has lost commits, publish to another location.");
+                    .withHint("Retry. If this database is an outdated copy or has lost commits, run PUBLISH TABLE once"
+                            + " with takeover = true.");
         }
     }
 
@@ -151,11 +183,12 @@ final class TableIdentity {
     }
 
     /**
-     * Returns whether existing files are unusable: the row key or a text form changed, or existing rows have values in
-     * a new field.
+     * Returns whether existing files are unusable: the owner, the row key or a text form changed, or existing rows have
+     * values in a new field.
      */
     boolean requiresRewrite(TableMetadata base) {
-        if (!rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))
+        if (isInherited(base)
+                || !rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))
                 || !textForms().equals(base.property(SnapshotProperties.TEXT_FORMS, ""))) {
             return true;
         }

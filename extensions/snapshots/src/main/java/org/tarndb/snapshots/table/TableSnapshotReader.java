@@ -116,7 +116,7 @@ public final class TableSnapshotReader {
                     ErrorCode.SNAPSHOT_NOT_FOUND,
                     "table at \"" + table.location() + "\" has no snapshot " + snapshot.snapshotId());
         }
-        Expression filter = IcebergPredicates.toExpression(predicates, snapshot.columns(), table.schema());
+        Expression filter = IcebergPredicates.toExpression(predicates, snapshot.columns(), table);
         List<LiveFile> all = files.list(table, snapshot.snapshotId(), filter);
         return new IcebergScan(files, all, snapshot.columns(), new ArrayList<>(columns), predicates);
     }

@@ -83,6 +83,9 @@ public final class TableSnapshotWriter {
         PublishContext context = new PublishContext(env, store, options, job, listener, cancellation, slice);
         PublishOutcome outcome = new PublishOutcome(job.targets(), store.location(), cache);
         try {
+            if (job.takeoverId() != null) {
+                takeOver(context, job.takeoverId());
+            }
             for (int attempt = 0; attempt < options.maxAttempts(); attempt++) {
                 attempt(context, outcome);
                 if (outcome.isComplete()) {
@@ -92,6 +95,45 @@ public final class TableSnapshotWriter {
             throw tooManyConflicts();
         } catch (TarnException e) {
             throw outcome.withTableStatus(e);
+        }
+    }
+
+    /**
+     * Commits a version of each table that only changes the owner. The previous owner checks ownership in the version
+     * that it extends, so its commits either precede this one or fail. Writing no rows keeps the step short enough to
+     * win against an owner that publishes continuously.
+     */
+    private void takeOver(PublishContext context, String takeoverId) {
+        List<Target> remaining = context.job().targets();
+        remaining.forEach(this::adoptLatest);
+        for (int attempt = 0; !remaining.isEmpty(); attempt++) {
+            if (attempt == options.maxAttempts()) {
+                throw tooManyConflicts();
+            }
+            List<Claim> claims = remaining.stream()
+                    .map(target -> TableUpdate.begin(context, target, log).claimOwnership(takeoverId))
+                    .toList();
+            context.cancellation().throwIfCancelled();
+            List<Outcome> outcomes = log.commit(claims);
+            List<Target> conflicts = new ArrayList<>();
+            for (int i = 0; i < outcomes.size(); i++) {
+                TarnException failure = outcomes.get(i).failure();
+                if (failure != null) {
+                    throw failure;
+                }
+                if (outcomes.get(i) instanceof Outcome.Conflict) {
+                    conflicts.add(remaining.get(i));
+                }
+            }
+            remaining = conflicts;
+        }
+    }
+
+    /** Registers the highest version, which a manifest store lacks if it was restored from a backup too. */
+    private void adoptLatest(Target target) {
+        List<Long> versions = log.versions(target.prefix());
+        if (!versions.isEmpty()) {
+            log.version(target.prefix(), versions.get(versions.size() - 1));
         }
     }
 

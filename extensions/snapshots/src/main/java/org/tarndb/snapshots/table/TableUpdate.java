@@ -15,6 +15,7 @@ import org.tarndb.snapshots.iceberg.PublishedTableOperations;
 import org.tarndb.snapshots.iceberg.StagedTable;
 import org.tarndb.snapshots.layout.FileLayout;
 import org.tarndb.snapshots.publication.PublishedVersionCache;
+import org.tarndb.snapshots.publication.TableOwner;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.table.PublishResult.Kind;
@@ -37,6 +38,7 @@ final class TableUpdate {
     private final PublishJob.Target target;
     private final SourceTable source;
     private final FileSchema schema;
+    private final TableIdentity identity;
     private final PublishedTableOperations operations;
     private final StagedTable staged;
     private final @Nullable TableMetadata base;
@@ -55,8 +57,11 @@ final class TableUpdate {
         this.staged = new StagedTable(operations, context.env().entropy());
         this.base = staged.metadata();
         TableDef table = requireTable(job, target);
-        this.source = new SourceTable(table, requireVersion(job, target).rows(), new RowConverter(table));
+        this.source = new SourceTable(
+                table, requireVersion(job, target).rows(), new RowConverter(table, TableIdentity.fieldIds(base)));
         this.schema = source.converter().schema();
+        this.identity =
+                new TableIdentity(new TableOwner(job.databaseId(), job.version().catalog(), table), schema);
         this.layout = FileLayout.of(target.layout(), table, schema);
         this.files = new SnapshotFiles(context.store(), operations.io());
         this.output = new DataFileWriter(context, operations);
@@ -91,16 +96,21 @@ final class TableUpdate {
                         + job.version().csn());
     }
 
+    /** Returns a claim that only makes the source table the owner. It replaces {@link #write} and {@link #claim}. */
+    Claim claimOwnership(String takeoverId) {
+        staged.replace(identity.takeOver(operations, base, takeoverId, staged.nextVersion()));
+        return staged.claim();
+    }
+
     /** Writes the changes since the published version. */
     void write(PublishedVersionCache cache) {
-        TableIdentity identity = new TableIdentity(job.databaseId(), source.table(), schema);
         try (output) {
             if (base == null) {
                 staged.replace(identity.create(operations));
                 layout.prepare(staged.table(), schema);
                 begin().replaceAll(List.of());
             } else {
-                writeNext(identity, base, cache);
+                writeNext(base, cache);
             }
         }
         kind = fileChanges().kind();
@@ -109,7 +119,7 @@ final class TableUpdate {
         }
     }
 
-    private void writeNext(TableIdentity identity, TableMetadata previous, PublishedVersionCache cache) {
+    private void writeNext(TableMetadata previous, PublishedVersionCache cache) {
         identity.requireSame(previous);
         identity.requireNotOlder(previous, job.version().csn());
         boolean mustRewrite = identity.requiresRewrite(previous) || !layout.matches(previous);
@@ -196,6 +206,10 @@ final class TableUpdate {
                 .set(SnapshotProperties.VERSION, String.valueOf(staged.nextVersion()))
                 .set(SnapshotProperties.PUBLICATION, job.id().toString())
                 .set(SnapshotProperties.TABLES, String.valueOf(job.targets().size()));
+        String takeoverId = staged.table().properties().get(TableOwner.TAKEOVER);
+        if (takeoverId != null) {
+            delta.set(TableOwner.TAKEOVER, takeoverId);
+        }
         fileChanges().addTo(delta);
         delta.commit();
         return staged.claim();

@@ -92,7 +92,7 @@ final class TreeDiffChanges implements Changes {
         }
         if (rows.canRead(row)) {
             PartitionKey partition = partitioner.of(rows.convert(key, row));
-            if (!changedPartitions.contains(partition)) {
+            if (partition != null && !changedPartitions.contains(partition)) {
                 changedPartitions.add(partition.copy());
             }
         } else {
@@ -151,6 +151,7 @@ final class TreeDiffChanges implements Changes {
     private boolean mayHaveDeletions(LiveFile file) {
         return !layout.isPartitioned()
                 || hasUnknownPartition
+                || file.data().specId() != partitioner.spec().specId()
                 || changedPartitions.contains(file.data().partition());
     }
 

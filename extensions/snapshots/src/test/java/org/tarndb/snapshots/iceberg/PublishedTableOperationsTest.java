@@ -122,6 +122,9 @@ class PublishedTableOperationsTest {
     /** A log that drops every commit and reports an unknown outcome. */
     private record UnresponsiveLog(MetadataLog log) implements MetadataLog {
         @Override
+        public void repairHint(Version latest) {}
+
+        @Override
         public Optional<Version> latest(String table) {
             return log.latest(table);
         }

@@ -37,6 +37,13 @@ class JdbcSecretsTest {
     }
 
     @Test
+    void checksCyclicExceptionChain() {
+        SQLException first = new SQLException("first");
+        first.addSuppressed(new SQLException("second", first));
+        assertSame(first, SecretRedactor.of("jdbc:h2:x", new Properties()).redact(first));
+    }
+
+    @Test
     void redactsPasswordInProperties() {
         Properties properties = new Properties();
         properties.setProperty("user", "u");

@@ -112,6 +112,7 @@ class DefaultSnapshotProviderTest {
                 database.version(),
                 tables,
                 to,
+                null,
                 PublishListener.NONE,
                 () -> 0,
                 published));

@@ -126,7 +126,8 @@ class PublicationSchedulerTest {
                 SnapshotCall call,
                 SnapshotLocation location,
                 RetentionPolicy policy,
-                @Nullable Duration orphansOlderThan) {
+                @Nullable Duration orphansOlderThan,
+                @Nullable TableOwner owner) {
             policies.add(policy);
             if (orphansOlderThan != null) {
                 assertEquals(SnapshotProvider.ORPHAN_AGE, orphansOlderThan);
@@ -549,6 +550,7 @@ class PublicationSchedulerTest {
         publications.publish(
                 catalog -> List.of(TABLE),
                 new SnapshotLocation("file:///t", Map.of()),
+                null,
                 new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, Cancellation.never()));
     }
 

@@ -1,7 +1,6 @@
 package org.tarndb.snapshots.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -23,8 +22,6 @@ import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests which files are written and read for partitioned and sorted tables. */
@@ -143,13 +140,13 @@ class LayoutFilesTest {
 
     /** Iceberg's transform would wrap around to a large value, and pruning would then miss the row. */
     @Test
-    void rejectsTruncateUnderflow() {
+    void publishesValuesWhoseTruncationUnderflows() {
         LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.INTEGER, SqlType.BIGINT, SqlType.decimal(4, 2));
         table.database.put(1, 1L, (long) Integer.MIN_VALUE, Long.MIN_VALUE, new BigDecimal("-99.99"));
         for (String partitionBy : List.of("truncate(10, c1)", "truncate(10, c2)", "truncate(2, c3)")) {
-            TarnException failure = assertThrows(TarnException.class, () -> table.publish(partitionBy, null));
-            assertEquals(ErrorCode.NUMERIC_OUT_OF_RANGE, failure.code());
+            table.publish(partitionBy, null);
+            assertEquals(table.expectedRows(), table.publishedRows());
         }
         table.publish("truncate(16, c1), truncate(16, c2), truncate(3, c3)", null);
         assertEquals(table.expectedRows(), table.publishedRows());

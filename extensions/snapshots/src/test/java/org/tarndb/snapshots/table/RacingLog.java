@@ -16,6 +16,11 @@ class RacingLog implements MetadataLog {
     }
 
     @Override
+    public void repairHint(Version latest) {
+        log.repairHint(latest);
+    }
+
+    @Override
     public Optional<Version> latest(String table) {
         return log.latest(table);
     }

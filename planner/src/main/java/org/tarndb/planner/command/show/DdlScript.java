@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -70,8 +71,12 @@ final class DdlScript {
         script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
-        catalog.properties()
-                .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));
+        for (DatabaseProperty property : DatabaseProperty.values()) {
+            String value = catalog.property(property);
+            if (value != null) {
+                script.statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
+            }
+        }
         return script.statements;
     }
 

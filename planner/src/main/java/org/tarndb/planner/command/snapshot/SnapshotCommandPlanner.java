@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -41,7 +42,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.PublicationSpec;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
 import org.tarndb.txn.snapshot.PublishedTable;
 import org.tarndb.txn.snapshot.RetentionPolicy;
@@ -58,6 +61,7 @@ public final class SnapshotCommandPlanner {
             ListRows.number("files"),
             ListRows.number("bytes"),
             ListRows.number("orphans"));
+    private static final String TAKEOVER = "takeover";
     private static final String ORPHANS_OLDER_THAN = "orphans_older_than";
     private static final List<ResultColumn> SHOW_SNAPSHOTS_COLUMNS = List.of(
             ListRows.number("version"),
@@ -115,12 +119,15 @@ public final class SnapshotCommandPlanner {
 
     /** Publishes the latest confirmed version of the tables and returns one row per table. */
     private static CommandPlan publish(PublishTables node) {
-        SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
+        SnapshotLocation parsed = SnapshotLocationParser.of(node.location(), node.options());
+        Map<String, String> options = new TreeMap<>(parsed.options());
+        boolean takeover = isTakeover(options.remove(TAKEOVER));
+        SnapshotLocation location = new SnapshotLocation(parsed.uri(), options);
         return Command.withResult("PUBLISH TABLE", PUBLISH_COLUMNS, session -> {
             session.requireWritable("PUBLISH TABLE");
             requireNoChanges(session);
             List<@Nullable Object[]> rows = new ArrayList<>();
-            for (PublishedTable table : publishLatest(node, location, session)) {
+            for (PublishedTable table : publishLatest(node, location, takeover, session)) {
                 rows.add(new @Nullable Object[] {
                     table.table(), table.uri(), table.version(), table.files(), table.rows(), table.bytes()
                 });
@@ -129,15 +136,47 @@ public final class SnapshotCommandPlanner {
         });
     }
 
+    private static boolean isTakeover(@Nullable String value) {
+        if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "option \"" + TAKEOVER + "\" must be true or false");
+        }
+        return Boolean.parseBoolean(value);
+    }
+
     private static List<PublishedTable> publishLatest(
-            PublishTables node, SnapshotLocation location, SessionControl session) {
+            PublishTables node, SnapshotLocation location, boolean takeover, SessionControl session) {
+        Function<Catalog, List<TableDef>> tables =
+                catalog -> resolveTables(node.tables(), new NameResolver(catalog, session.searchPath()), location);
+        String takeoverId = null;
+        if (takeover) {
+            // An invalid statement must not fence the current owner.
+            Catalog catalog = session.database().confirmedVersion().catalog();
+            Snapshots.provider().check(session.context().externalAccess(), tables.apply(catalog), location);
+            takeoverId = recordTakeover(session);
+        }
         return session.database()
                 .publications()
-                .publish(
-                        catalog ->
-                                resolveTables(node.tables(), new NameResolver(catalog, session.searchPath()), location),
-                        location,
-                        session.context().snapshotCall());
+                .publish(tables, location, takeoverId, session.context().snapshotCall());
+    }
+
+    /**
+     * Durably records a new takeover and returns its ID. This uses a separate transaction, because a rollback does not
+     * undo the takeover at the location.
+     */
+    private static String recordTakeover(SessionControl session) {
+        String id = session.database().env().entropy().nextUuid().toString();
+        Transaction transaction = session.database().begin(IsolationLevel.READ_COMMITTED, false);
+        try {
+            transaction.execute("PUBLISH TABLE", session.cancellation(), scope -> {
+                scope.schema().addTakeover(id);
+                return id;
+            });
+            transaction.commit();
+        } finally {
+            transaction.rollback();
+        }
+        return id;
     }
 
     /** Rejects a transaction with uncommitted changes, because the table snapshot would silently omit them. */
@@ -260,6 +299,12 @@ public final class SnapshotCommandPlanner {
     private static CommandPlan createPublication(CreatePublication node) {
         String name = node.name().text();
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
+        if (location.options().containsKey(TAKEOVER)) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "option \"" + TAKEOVER + "\" is not allowed in a publication")
+                    .withHint("Take over the location once with PUBLISH TABLE.");
+        }
         CommandArgument every = ScheduleArguments.every(node.every());
         Retention retain = node.retain();
         CommandArgument versions = retain == null ? null : ScheduleArguments.versions(retain.versions());

@@ -18,11 +18,16 @@ class PyIcebergTest {
     Path directory;
 
     private List<String> read(String path, String filter) throws IOException {
+        return read(path, filter, "*");
+    }
+
+    private List<String> read(String path, String filter, String column) throws IOException {
         return ExternalPrograms.run(
                 "python",
                 "src/test/python/read_table.py",
                 directory.resolve(path).toString(),
-                filter);
+                filter,
+                column);
     }
 
     @Test
@@ -39,6 +44,23 @@ class PyIcebergTest {
                         "1|True|0.25|-123456789012345678.90|Zoë|00ff|1969-12-31|23:59:59.000001|2024-02-29 12:00:00.123456",
                         "2" + "|None".repeat(8)),
                 read("t", "true"));
+    }
+
+    @Test
+    void readsTakenOverTableWithInfiniteTimestampInHourPartitions() throws Exception {
+        String publish = "PUBLISH TABLE t TO '" + directory.resolve("t") + "' WITH (partition_by = 'hour(ts)'";
+        try (SqlClient old = new SqlClient();
+                SqlClient next = new SqlClient()) {
+            old.run(
+                    "CREATE TABLE t (note TEXT, id INT, ts TIMESTAMP)",
+                    "INSERT INTO t VALUES ('x', 9, '2030-01-01')",
+                    publish + ")");
+            next.run(
+                    "CREATE TABLE t (id INT PRIMARY KEY, ts TIMESTAMP)",
+                    "INSERT INTO t VALUES (1, '-infinity'), (2, '2026-01-01'), (3, 'infinity')",
+                    publish + ", takeover = true)");
+        }
+        assertEquals(List.of("2", "3"), read("t", "ts > '2020-01-01T00:00:00'", "id"));
     }
 
     @Test

@@ -1,0 +1,76 @@
+package org.tarndb.snapshots.publication;
+
+import java.util.Map;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * A source table in its role as the only publisher of a location.
+ *
+ * <p>The table owns a location whose properties contain its database ID and table ID. After a takeover, the catalog
+ * must also contain the takeover's ID, because two databases restored from one backup have the same database ID.
+ *
+ * @param catalog the catalog of the database version being published
+ */
+public record TableOwner(String databaseId, Catalog catalog, TableDef table) {
+    /** Table property: the ID of the source database. */
+    public static final String DATABASE = "tarn.database-id";
+
+    /** Table property: the ID of the source table, which is never reused. */
+    public static final String TABLE = "tarn.table-id";
+
+    /** Table property: the name of the source table when it was last published. */
+    public static final String NAME = "tarn.table-name";
+
+    /** Table property, also copied to each snapshot: the ID of the latest takeover, if any. */
+    public static final String TAKEOVER = "tarn.takeover-id";
+
+    /** Returns the properties that identify the table. */
+    public Map<String, String> properties() {
+        return Map.of(
+                DATABASE,
+                databaseId,
+                TABLE,
+                String.valueOf(table.id()),
+                NAME,
+                table.name().toString());
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE unless the table owns the location that has these properties. */
+    public void requireOwns(String location, Map<String, String> published) {
+        requireTarnTable(location, published);
+        String takeoverId = published.get(TAKEOVER);
+        String detail;
+        if (!databaseId.equals(published.get(DATABASE))) {
+            detail = "It belongs to database " + published.get(DATABASE) + ", and this is database " + databaseId + ".";
+        } else if (takeoverId != null && !catalog.properties().containsKey(Catalog.takeoverKey(takeoverId))) {
+            detail = "It was taken over by another copy of this database, or after this run started.";
+        } else if (!String.valueOf(table.id()).equals(published.get(TABLE))) {
+            detail = "It belongs to table \"" + published.get(NAME) + "\" with ID " + published.get(TABLE)
+                    + ", and this table has ID " + table.id() + ".";
+        } else {
+            return;
+        }
+        throw notOwned(location)
+                .withDetail(detail)
+                .withHint("Publish the table to another location. To replace the owner, as after a restore, run"
+                        + " PUBLISH TABLE once with takeover = true.");
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if another program created the table, which rules out a takeover. */
+    public void requireTarnTable(String location, Map<String, String> published) {
+        if (!published.containsKey(DATABASE)) {
+            throw notOwned(location)
+                    .withDetail("It contains a table that was created by another program.")
+                    .withHint("Publish the table to another location.");
+        }
+    }
+
+    private TarnException notOwned(String location) {
+        return new TarnException(
+                ErrorCode.OBJECT_NOT_IN_STATE,
+                "location \"" + location + "\" does not belong to table \"" + table.name() + "\"");
+    }
+}
