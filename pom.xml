@@ -757,6 +757,14 @@
         <module>extensions/snapshots-lance</module>
       </modules>
     </profile>
+    <!-- The catalog jar for Apache Spark. It is optional because its test downloads Spark. -->
+    <profile>
+      <id>spark</id>
+      <modules>
+        <module>testing/spark</module>
+        <module>packaging/iceberg-catalog</module>
+      </modules>
+    </profile>
     <!-- Runs the randomized tests with 100 times as many seeds. -->
     <profile>
       <id>nightly</id>

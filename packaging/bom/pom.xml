@@ -111,6 +111,11 @@
         <artifactId>tarn-snapshots-lance</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-iceberg-catalog</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
   <build>

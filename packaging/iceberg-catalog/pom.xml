@@ -1,0 +1,143 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.tarndb</groupId>
+    <artifactId>tarn</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>tarn-iceberg-catalog</artifactId>
+  <name>Tarn Iceberg catalog</name>
+  <description>The catalog and all stores in one jar for Apache Spark; built only with -Pspark</description>
+  <properties>
+    <module.name>org.tarndb.snapshots.catalog</module.name>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snapshots-s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snapshots-dynamodb</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snapshots</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-storage</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise a second build would shade the already shaded jar. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.0</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <artifactSet>
+            <!-- Spark supplies Iceberg and SLF4J. The catalog needs neither Parquet nor the transaction layer. -->
+            <includes>
+              <include>org.tarndb:tarn-snapshots*</include>
+              <include>org.tarndb:tarn-storage</include>
+              <include>com.github.ben-manes.caffeine:*</include>
+              <include>org.apache.httpcomponents.*:*</include>
+              <include>org.reactivestreams:*</include>
+              <include>software.amazon.*:*</include>
+            </includes>
+          </artifactSet>
+          <filters>
+            <filter>
+              <artifact>*:*</artifact>
+              <excludes>
+                <exclude>module-info.class</exclude>
+                <exclude>META-INF/versions/**</exclude>
+                <exclude>META-INF/maven/**</exclude>
+                <exclude>META-INF/services/org.tarndb.txn.*</exclude>
+              </excludes>
+            </filter>
+          </filters>
+          <relocations>
+            <relocation>
+              <pattern>com.github.benmanes.</pattern>
+              <shadedPattern>org.tarndb.shaded.com.github.benmanes.</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.apache.hc.</pattern>
+              <shadedPattern>org.tarndb.shaded.org.apache.hc.</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>org.reactivestreams.</pattern>
+              <shadedPattern>org.tarndb.shaded.org.reactivestreams.</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>software.amazon.</pattern>
+              <shadedPattern>org.tarndb.shaded.software.amazon.</shadedPattern>
+            </relocation>
+          </relocations>
+          <transformers>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/LICENSE</resource>
+            </transformer>
+            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+              <resource>META-INF/LICENSE.txt</resource>
+            </transformer>
+          </transformers>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <!-- The publisher runs without the shaded jar, which only Spark's JVM gets. -->
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <systemPropertyVariables>
+            <catalog.jar>${project.build.directory}/${project.build.finalName}.jar</catalog.jar>
+            <tarn.test.interop>true</tarn.test.interop>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
