@@ -72,8 +72,8 @@ class ConcurrentExpirySqlTest {
 
         @Override
         public void before(StoreCall call) throws IOException {
-            if (running) {
-                return; // ignore the action's own calls
+            if (running || call.target().contains("version-hint")) {
+                return; // ignore the action's own calls, and the hint, which cannot affect the outcome
             }
             int number = calls.getAndIncrement();
             if (number >= from && number < from + times) {

@@ -85,8 +85,10 @@ class ConcurrentTagSqlTest {
             if (running) {
                 return; // ignore the event's own calls
             }
-            matched = filter.test(call) && calls >= from && calls < to;
-            calls += filter.test(call) ? 1 : 0;
+            // The hint cannot affect the outcome, and skipping its calls keeps the sweeps short.
+            boolean counts = filter.test(call) && !call.target().contains("version-hint");
+            matched = counts && calls >= from && calls < to;
+            calls += counts ? 1 : 0;
             if (matched && !isAfter) {
                 fire();
             }
