@@ -171,6 +171,24 @@ b: SELECT setval('s', 201)
 a: COMMIT
 --> b: error 22003
 
+-- A referential action uses the child's new definition, also in a transaction block.
+a: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (x int, p int REFERENCES p ON UPDATE CASCADE)
+a: INSERT INTO p VALUES (1); INSERT INTO c VALUES (1, 1)
+--> a: 1
+a: BEGIN; ALTER TABLE c DROP x; ALTER TABLE c ADD z int DEFAULT 3
+b: BEGIN; UPDATE p SET id = 2
+--> b waits
+a: COMMIT
+--> b: 1
+b: TABLE c
+--> b: [[2, 3]]
+
+-- A commit with nothing to check does not wait for the other table of a deferred foreign key.
+a: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (p int REFERENCES p INITIALLY DEFERRED)
+a: BEGIN; ALTER TABLE c ADD z int
+b: INSERT INTO p VALUES (1)
+--> b: 1
+
 -- A rollback of ALTER SEQUENCE also undoes the values drawn under the new options.
 a: CREATE SEQUENCE s; SELECT setval('s', 10)
 --> a: [[10]]

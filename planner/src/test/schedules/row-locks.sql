@@ -87,6 +87,17 @@ c: INSERT INTO bee VALUES (6)
 a: UPDATE hive SET bees = 1; COMMIT
 --> b: error 23503
 
+-- The same holds while an upsert waits to change the key.
+a: CREATE TABLE hive (id int PRIMARY KEY, bees int); CREATE TABLE bee (hive int REFERENCES hive ON UPDATE CASCADE)
+a: INSERT INTO hive VALUES (6, 0)
+--> a: 1
+a: BEGIN; INSERT INTO bee VALUES (6)
+--> a: 1
+b: INSERT INTO hive VALUES (6) ON CONFLICT (id) DO UPDATE SET id = 7 RETURNING *
+--> b waits
+a: UPDATE hive SET bees = 1; COMMIT
+--> b: [[7, 1]]
+
 -- Foreign key checks do not wait for an uncommitted parent, or for an update of the child.
 a: CREATE TABLE hive (id int PRIMARY KEY); CREATE TABLE bee (hive int REFERENCES hive)
 a: INSERT INTO hive VALUES (1); INSERT INTO bee VALUES (1)

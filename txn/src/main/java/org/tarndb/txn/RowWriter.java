@@ -40,8 +40,8 @@ import org.tarndb.txn.view.WriteSet;
 /**
  * The row operations of a running statement. Valid only within {@link Transaction#execute}. Not thread-safe.
  *
- * <p>Each operation locks the row, checks that it has not changed since it was read, and records the change in the
- * write set. Each row is stamped with its writer, so that even an update to the same values is a change. Unique
+ * <p>A caller locks an existing row with {@link #lockRow} before it updates or deletes it. Changes go to the write
+ * set. Each row is stamped with its writer, so that even an update to the same values is a change. Unique
  * indexes and foreign keys are checked when the statement ends, so intermediate states may violate them (ISO/IEC
  * 9075-2, subclause 10.8).
  *
@@ -105,11 +105,11 @@ public final class RowWriter {
      * Starts the ON CONFLICT handling of an INSERT.
      *
      * @param arbiters the unique keys whose conflicts are handled, or null for all
-     * @param forUpdate whether conflicting rows are locked for an update
+     * @param updateMode the mode in which conflicting rows are locked for an update, or null for DO NOTHING
      */
-    public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, boolean forUpdate) {
+    public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, @Nullable LockMode updateMode) {
         lockTable(table);
-        return new Upsert(this, statement, view.table(table), arbiters, forUpdate);
+        return new Upsert(this, statement, view.table(table), arbiters, updateMode);
     }
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
@@ -221,21 +221,6 @@ public final class RowWriter {
         }
     }
 
-    /**
-     * Locks and replaces a row, possibly changing its primary key. Restarts a READ COMMITTED statement if the row has
-     * changed; callers that can recheck the row use {@link #lockRow} and {@link #updateLocked} instead.
-     *
-     * @param oldRow the row that the statement's read view returned
-     * @return false, without any effect, if this statement has already modified the row
-     */
-    public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        boolean locked = lockUnchanged(table, key, oldRow, modeToUpdate(table, oldRow, newRow));
-        if (locked) {
-            updateLocked(table, key, oldRow, newRow);
-        }
-        return locked;
-    }
-
     /** Returns the row lock mode that an update requires. */
     public LockMode modeToUpdate(TableDef table, byte[] oldRow, byte[] newRow) {
         return changesKeys(lockTable(table), oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
@@ -264,11 +249,11 @@ public final class RowWriter {
         if (changesKeys(statement.currentTable(table), oldRow, newRow)) {
             statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
         }
-        updateLocked(table, key, oldRow, newRow);
+        update(table, key, oldRow, newRow);
     }
 
     /** Replaces the newest version of a row that is locked in the mode that {@link #modeToUpdate} returns. */
-    public void updateLocked(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
+    public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         if (hasForeignKeys(table)) {
@@ -288,20 +273,6 @@ public final class RowWriter {
         }
     }
 
-    /**
-     * Locks and deletes a row. Handles a changed row as {@link #update} does.
-     *
-     * @param oldRow the row that the statement's read view returned
-     * @return false, without any effect, if this statement has already modified the row
-     */
-    public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
-        boolean locked = lockUnchanged(table, key, oldRow, LockMode.KEY_WRITE);
-        if (locked) {
-            deleteLocked(table, key, oldRow);
-        }
-        return locked;
-    }
-
     /** Returns whether this statement has already written the row with a key. */
     public boolean isModified(TableDef table, byte[] key) {
         return !sameVersion(
@@ -310,22 +281,13 @@ public final class RowWriter {
     }
 
     /** Deletes the newest version of a row that is locked in the mode {@link LockMode#KEY_WRITE}. */
-    public void deleteLocked(TableDef planned, byte[] key, byte[] oldRow) {
+    public void delete(TableDef planned, byte[] key, byte[] oldRow) {
         TableDef table = statement.currentTable(planned);
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow);
         }
         remove(table, key, oldRow);
         recordMove(table, key, KeyMoves.DELETED);
-    }
-
-    /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
-    private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow, LockMode mode) {
-        LockedRow locked = lockRow(table, key, oldRow, mode, LockWait.DEFAULT);
-        if (locked.row != oldRow && !isModified(table, locked.key)) {
-            throw StatementRestart.INSTANCE;
-        }
-        return locked.row == oldRow;
     }
 
     /**
@@ -339,7 +301,7 @@ public final class RowWriter {
     public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
-        if (!statement.lockKey(table, LockKey.row(table.id(), key), mode, wait)) {
+        if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -593,7 +555,7 @@ public final class RowWriter {
 
         @Override
         public void delete(TableDef table, byte[] key, byte[] row) {
-            deleteLocked(table, key, row);
+            RowWriter.this.delete(table, key, row);
         }
 
         @Override

@@ -210,7 +210,6 @@ public final class Transaction {
 
     /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */
     private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, TransactionState.Mark before) {
-        int lockCount = state.owner().heldCount();
         DatabaseVersion version = state.versionForAttempt(false);
         while (true) {
             state.abortSignal().throwIfCancelled();
@@ -231,12 +230,9 @@ public final class Transaction {
                 throw e;
             } catch (StatementRestart e) {
                 state.restore(before);
-                if (e == StatementRestart.WRONG_OBJECT) {
-                    state.releaseLocksAfter(lockCount);
-                }
                 DatabaseVersion failed = version;
                 version = state.versionForAttempt(true);
-                if (version == failed) {
+                if (version == failed && e != StatementRestart.AFTER_WAIT) {
                     state.abortSignal().throwIfCancelled();
                     throw TarnException.internal("statement restarts without a concurrent change");
                 }

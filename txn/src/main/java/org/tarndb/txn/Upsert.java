@@ -48,6 +48,7 @@ public final class Upsert {
     private final TransactionState transaction;
     private final TableView snapshot;
     private final @Nullable Arbiters arbiters;
+    private final @Nullable LockMode updateMode;
     private final boolean forUpdate;
     private TableDef table;
 
@@ -56,13 +57,14 @@ public final class Upsert {
             RunningStatement statement,
             TableView snapshot,
             @Nullable Arbiters arbiters,
-            boolean forUpdate) {
+            @Nullable LockMode updateMode) {
         this.writer = writer;
         this.statement = statement;
         this.transaction = statement.transaction();
         this.snapshot = snapshot;
         this.arbiters = arbiters;
-        this.forUpdate = forUpdate;
+        this.updateMode = updateMode;
+        this.forUpdate = updateMode != null;
         this.table = statement.currentTable(snapshot.table());
         requireActiveArbiter();
     }
@@ -161,7 +163,7 @@ public final class Upsert {
             statement.lockKey(
                     table,
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
-                    forUpdate ? LockMode.WRITE : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
+                    updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
             byte[] row = newest(holder);
             if (row != null && (key.index == null || Arrays.equals(key.index.keyIfComputable(row), key.lock.key()))) {
                 if (!forUpdate) {

@@ -197,7 +197,7 @@ class AlterTableModelTest {
                 if (old == null) {
                     statement.rows().insert(table, bytes);
                 } else {
-                    statement.rows().update(table, key, old, bytes);
+                    TestRows.update(statement.rows(), table, key, old, bytes);
                 }
                 return 0;
             });
@@ -210,7 +210,7 @@ class AlterTableModelTest {
             transaction.execute("DELETE", Cancellation.never(), statement -> {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
-                return old != null && statement.rows().delete(table, key, old);
+                return old != null && TestRows.delete(statement.rows(), table, key, old);
             });
             expected.rows.remove(a);
         }

@@ -299,9 +299,12 @@ class AlterTableTest {
         transaction.execute("UPDATE", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
             assertNotNull(old);
-            return statement
-                    .rows()
-                    .update(db.table(), db.key(1), old, db.table().layout().encode(new Object[] {1L, 11L, 1L}));
+            return TestRows.update(
+                    statement.rows(),
+                    db.table(),
+                    db.key(1),
+                    old,
+                    db.table().layout().encode(new Object[] {1L, 11L, 1L}));
         });
         commit(transaction);
     }

@@ -342,7 +342,8 @@ class BuildMixedWorkloadTest {
             if (table != null && old != null) {
                 @Nullable Object[] row = table.layout().decode(old);
                 row[column < row.length ? column : 0] = value;
-                statement.rows().update(table, key, old, table.layout().encode(row));
+                TestRows.update(
+                        statement.rows(), table, key, old, table.layout().encode(row));
             }
         }
 
@@ -351,7 +352,7 @@ class BuildMixedWorkloadTest {
             byte[] key = table == null ? new byte[0] : table.keyCodec().encode(id);
             byte[] old = table == null ? null : statement.view().table(table).get(key);
             if (table != null && old != null) {
-                statement.rows().delete(table, key, old);
+                TestRows.delete(statement.rows(), table, key, old);
             }
         }
 

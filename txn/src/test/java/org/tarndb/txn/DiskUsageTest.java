@@ -68,7 +68,7 @@ class DiskUsageTest {
                     if (old == null) {
                         statement.rows().insert(table, row(table, a));
                     } else {
-                        statement.rows().update(table, key, old, row(table, a));
+                        TestRows.update(statement.rows(), table, key, old, row(table, a));
                     }
                 }
                 return 0;

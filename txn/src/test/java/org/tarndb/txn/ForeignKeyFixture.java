@@ -182,7 +182,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "DELETE PARENT " + id, statement -> {
             byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                statement.rows().delete(table, rowKey, row);
+                TestRows.delete(statement.rows(), table, rowKey, row);
             }
         });
     }
@@ -203,7 +203,8 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "UPDATE PARENT " + from, statement -> {
             byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                statement.rows().update(table, rowKey, row, table.layout().encode(parentRow(to, x)));
+                TestRows.update(
+                        statement.rows(), table, rowKey, row, table.layout().encode(parentRow(to, x)));
             }
         });
     }
@@ -223,8 +224,9 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "UPDATE CHILD " + id, statement -> {
             byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                statement.rows().update(table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)
-                }));
+                TestRows.update(
+                        statement.rows(), table, rowKey, row, table.layout().encode(new Object[] {id, reference(parent)
+                        }));
             }
         });
     }
@@ -237,7 +239,8 @@ final class ForeignKeyFixture implements AutoCloseable {
             byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
                 Object[] values = table.layout().decode(row);
-                statement.rows().update(table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
+                TestRows.update(
+                        statement.rows(), table, rowKey, row, table.layout().encode(new Object[] {to, values[1]}));
             }
         });
     }
@@ -248,7 +251,7 @@ final class ForeignKeyFixture implements AutoCloseable {
         run(transaction, "DELETE CHILD " + id, statement -> {
             byte[] row = statement.view().table(table).get(rowKey);
             if (row != null) {
-                statement.rows().delete(table, rowKey, row);
+                TestRows.delete(statement.rows(), table, rowKey, row);
             }
         });
     }

@@ -148,7 +148,7 @@ class IsolationTest {
                         assertNotNull(old);
                         long b = hot.table().layout().getLong(old, 1);
                         hot.scheduler.yieldTurn();
-                        return statement.rows().update(hot.table(), hot.key(1), old, hot.row(1, b + 1));
+                        return TestRows.update(statement.rows(), hot.table(), hot.key(1), old, hot.row(1, b + 1));
                     });
                     hot.scheduler.yieldTurn();
                     transaction.commit();
@@ -237,7 +237,7 @@ class IsolationTest {
                         byte[] old = statement.view().table(db.table()).get(db.key(a));
                         assertNotNull(old);
                         long b = (Long) db.table().layout().decode(old)[1];
-                        assertTrue(statement.rows().update(db.table(), db.key(a), old, db.row(a, b + 1)));
+                        assertTrue(TestRows.update(statement.rows(), db.table(), db.key(a), old, db.row(a, b + 1)));
                     }
                     return 0;
                 }));

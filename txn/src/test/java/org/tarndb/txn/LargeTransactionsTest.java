@@ -85,9 +85,12 @@ class LargeTransactionsTest {
                 byte[] key = table.keyCodec().encode(a);
                 byte[] old = statement.view().table(table).get(key);
                 assertNotNull(old);
-                statement
-                        .rows()
-                        .update(table, key, old, row(table, a, table.layout().getLong(old, 1) / ROWS + 1));
+                TestRows.update(
+                        statement.rows(),
+                        table,
+                        key,
+                        old,
+                        row(table, a, table.layout().getLong(old, 1) / ROWS + 1));
             }
             return 0;
         });

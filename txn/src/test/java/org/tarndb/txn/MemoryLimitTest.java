@@ -75,7 +75,7 @@ class MemoryLimitTest {
         transaction.execute("DELETE", Cancellation.never(), statement -> {
             var rows = statement.view().table(table).scan(KeyRange.all(), false);
             while (rows.next()) {
-                statement.rows().delete(table, rows.key(), rows.row());
+                TestRows.delete(statement.rows(), table, rows.key(), rows.row());
             }
             return 0;
         });
@@ -156,7 +156,8 @@ class MemoryLimitTest {
                 byte[] key = table.keyCodec().encode(id);
                 byte[] old =
                         Objects.requireNonNull(statement.view().table(table).get(key));
-                statement.rows().update(table, key, old, table.layout().encode(new Object[] {id, "y" + KILOBYTE}));
+                TestRows.update(
+                        statement.rows(), table, key, old, table.layout().encode(new Object[] {id, "y" + KILOBYTE}));
             }
             return 0;
         }));

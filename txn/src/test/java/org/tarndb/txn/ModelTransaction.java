@@ -260,7 +260,8 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, b, value(old)));
-                scope.rows().update(table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
+                TestRows.update(
+                        scope.rows(), table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
             }
         }
 
@@ -270,7 +271,8 @@ final class ModelTransaction {
                 Object b = value(old);
                 list.add(new Write(a, ABSENT, b));
                 list.add(new Write(to, b, ABSENT));
-                scope.rows().update(table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
+                TestRows.update(
+                        scope.rows(), table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
             }
         }
 
@@ -278,7 +280,7 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, ABSENT, value(old)));
-                scope.rows().delete(table, db.key(a), old);
+                TestRows.delete(scope.rows(), table, db.key(a), old);
             }
         }
 

@@ -326,8 +326,8 @@ class SerializableModelTest {
             }
             byte[] oldRow = Objects.requireNonNull(scope.view().table(table()).get(key(a)));
             return row == null
-                    ? scope.rows().delete(table(), key(a), oldRow)
-                    : scope.rows().update(table(), key(a), oldRow, encode(row));
+                    ? TestRows.delete(scope.rows(), table(), key(a), oldRow)
+                    : TestRows.update(scope.rows(), table(), key(a), oldRow, encode(row));
         });
         if (changedSince && (old != null || committed.containsKey(a))) {
             assertFails(statement);

@@ -114,7 +114,7 @@ class SerializableTest {
         execute(scope -> {
             byte[] old = scope.view().table(db.table()).get(db.key(a));
             assertNotNull(old);
-            return scope.rows().update(db.table(), db.key(a), old, db.row(a, b));
+            return TestRows.update(scope.rows(), db.table(), db.key(a), old, db.row(a, b));
         });
     }
 

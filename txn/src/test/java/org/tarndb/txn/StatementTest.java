@@ -78,7 +78,7 @@ class StatementTest {
                 long a = db.table().layout().getLong(rows.row(), 0);
                 long b = db.table().layout().getLong(rows.row(), 1);
                 byte[] row = db.row(newA.applyAsLong(a), newB.applyAsLong(b));
-                count += statement.rows().update(db.table(), rows.key(), rows.row(), row) ? 1 : 0;
+                count += TestRows.update(statement.rows(), db.table(), rows.key(), rows.row(), row) ? 1 : 0;
             }
             return count;
         });
@@ -163,9 +163,9 @@ class StatementTest {
         run(transaction, statement -> {
             byte[] old = statement.view().table(db.table()).get(db.key(1));
             assertNotNull(old);
-            assertTrue(statement.rows().update(db.table(), db.key(1), old, db.row(1, 11L)));
-            assertFalse(statement.rows().update(db.table(), db.key(1), old, db.row(1, 12L)));
-            assertFalse(statement.rows().delete(db.table(), db.key(1), old));
+            assertTrue(TestRows.update(statement.rows(), db.table(), db.key(1), old, db.row(1, 11L)));
+            assertFalse(TestRows.update(statement.rows(), db.table(), db.key(1), old, db.row(1, 12L)));
+            assertFalse(TestRows.delete(statement.rows(), db.table(), db.key(1), old));
             return 0;
         });
         commit(transaction);

@@ -255,14 +255,14 @@ public final class TestDatabase implements AutoCloseable {
     public int update(Transaction transaction, long a, @Nullable Long b) {
         return transaction.execute("UPDATE {" + a + ", " + b + "}", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(key(a));
-            return old != null && statement.rows().update(table(), key(a), old, row(a, b)) ? 1 : 0;
+            return old != null && TestRows.update(statement.rows(), table(), key(a), old, row(a, b)) ? 1 : 0;
         });
     }
 
     public int delete(Transaction transaction, long a) {
         return transaction.execute("DELETE {" + a + "}", Cancellation.never(), statement -> {
             byte[] old = statement.view().table(table()).get(key(a));
-            return old != null && statement.rows().delete(table(), key(a), old) ? 1 : 0;
+            return old != null && TestRows.delete(statement.rows(), table(), key(a), old) ? 1 : 0;
         });
     }
 

@@ -161,7 +161,8 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the statement's names may now denote other objects. */
     boolean isStale() {
-        return planned.catalog() != session.catalog() || !session.searchPath().equals(parsed.path());
+        return planned.catalog() != session.planningView(parsed).catalog()
+                || !session.searchPath().equals(parsed.path());
     }
 
     void replan(Cancellation cancellation) {

@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
@@ -173,7 +176,7 @@ public final class DefaultSession implements Session {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
             // The statement may be valid for the definition that a running migration is about to commit.
-            TableDef target = targetOf(parsed, transaction.view(), e);
+            TableDef target = targetOf(parsed, transaction::view, e);
             if (target != null && transaction.awaitDdl(target, cancellation)) {
                 return plan(parsed, cancellation);
             }
@@ -187,14 +190,14 @@ public final class DefaultSession implements Session {
     }
 
     /** Returns the table that a statement writes to, if another definition of it could avoid a planning error. */
-    private static @Nullable TableDef targetOf(ParsedStatement parsed, ReadView view, TarnException error) {
+    private static @Nullable TableDef targetOf(ParsedStatement parsed, Supplier<ReadView> view, TarnException error) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         QualifiedName name = body instanceof DmlStatement dml ? dml.table() : null;
         return name != null
                         && name.parts().size() <= 2
                         && error.code().sqlState().matches("(22|42)...")
                         && error.code() != ErrorCode.INSUFFICIENT_PRIVILEGE
-                        && new NameResolver(view.catalog(), parsed.path()).find(name) instanceof TableDef table
+                        && new NameResolver(view.get().catalog(), parsed.path()).find(name) instanceof TableDef table
                 ? table
                 : null;
     }
@@ -202,10 +205,17 @@ public final class DefaultSession implements Session {
     private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            return plan(parsed, transaction.view(), context);
+            return plan(parsed, planningView(parsed), context);
         } finally {
             context.close();
         }
+    }
+
+    /** Keeps COMMIT and ROLLBACK runnable if the transaction's catalog changes conflict with another commit. */
+    ReadView planningView(ParsedStatement parsed) {
+        return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
+                ? engine.database().confirmed()
+                : transaction.view();
     }
 
     /** Returns whether a plan is valid for the next statement. */
@@ -526,7 +536,7 @@ public final class DefaultSession implements Session {
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
         CommandPlan plan;
         try (Pin pin = engine.database().stores().pin()) {
-            plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
+            plan = (CommandPlan) currentPlan(prepared, planningView(prepared.parsed()), context);
         }
         return plan.execute(new CommandSession(this, prepared, context));
     }
@@ -580,7 +590,7 @@ public final class DefaultSession implements Session {
         try {
             plan = currentPlan(prepared, scope.view(), context);
         } catch (TarnException e) {
-            TableDef target = targetOf(prepared.parsed(), scope.view(), e);
+            TableDef target = targetOf(prepared.parsed(), scope::view, e);
             if (target != null) {
                 scope.lockTarget(target, searchPath());
             }

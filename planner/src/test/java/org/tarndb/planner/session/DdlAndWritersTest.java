@@ -58,8 +58,9 @@ class DdlAndWritersTest {
 
     /** Some writer is always open, so the DDL must eventually hold back new ones. */
     @ParameterizedTest
-    @ValueSource(ints = {20, 400, 3000})
+    @ValueSource(ints = {20, 400, 1500})
     void overlappingWritersDoNotStarveDdl(int transactionMillis) {
+        migration.run("SET lock_timeout = '1min'");
         List<ScheduledDatabase.Connection> writers = List.of(first, second);
         for (ScheduledDatabase.Connection writer : writers) {
             writer.run("BEGIN");
@@ -75,6 +76,44 @@ class DdlAndWritersTest {
             advanceMillis(transactionMillis / 2);
         }
         alter.result();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER TABLE u ADD FOREIGN KEY (n) REFERENCES t", "TRUNCATE u, t", "DROP TABLE u, t"})
+    void ddlOnTwoTablesDoesNotHoldOneWhileItWaitsForTheOther(String ddl) {
+        migration.run("CREATE TABLE u (n int)");
+        first.run("BEGIN");
+        first.run("INSERT INTO t (n) VALUES (1)");
+        Call<String> waiting = migration.startBlocked(ddl);
+        Call<String> insert = second.startBlocked("INSERT INTO u VALUES (1)");
+        advanceMillis(30);
+        assertEquals("1", insert.result());
+        first.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        waiting.result();
+    }
+
+    @Test
+    void writeDoesNotStoreLabelThatHasChangedItsMeaning() {
+        migration.run("CREATE TYPE state AS ENUM ('paid', 'open')");
+        migration.run("CREATE TABLE bill (s state)");
+        first.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+        first.run("SELECT 1");
+        migration.run("ALTER TYPE state ADD VALUE 'late'");
+        first.run("SAVEPOINT s");
+        first.run("INSERT INTO bill VALUES ('paid')");
+        first.run("ROLLBACK TO s");
+        migration.run("ALTER TYPE state RENAME VALUE 'paid' TO 'void'");
+        first.fails(ErrorCode.SCHEMA_CHANGED, "INSERT INTO bill VALUES ('paid')");
+    }
+
+    @Test
+    void failedCommitEndsTheBlock() {
+        migration.run("BEGIN");
+        migration.run("ALTER TABLE t DROP n");
+        first.run("CREATE INDEX ON t (n) ONLINE");
+        migration.fails(ErrorCode.SCHEMA_CHANGED, "COMMIT");
+        assertEquals("[]", migration.run("SELECT n FROM t"));
     }
 
     @Test

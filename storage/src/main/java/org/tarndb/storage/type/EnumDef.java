@@ -1,6 +1,7 @@
 package org.tarndb.storage.type;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -87,5 +88,16 @@ public record EnumDef(long id, String schema, String name, List<String> labels, 
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "enum label \"" + label + "\" already exists");
         }
         return label;
+    }
+
+    /** Returns whether this version of a type has every label of another version, with the same key. */
+    public boolean includes(EnumDef earlier) {
+        for (int i = 0; i < earlier.labels.size(); i++) {
+            int position = Collections.binarySearch(keys, earlier.keys.get(i));
+            if (position < 0 || !labels.get(position).equals(earlier.labels.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -116,9 +116,8 @@ public final class ForeignKeyEnforcer {
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
-                ForeignKeyMapping locked = lockTables(mapping);
-                if (locked != null) {
-                    addedReferences.addIfImmediate(locked, key);
+                if (!statement.transaction().constraintModes().isDeferred(foreignKey)) {
+                    addCheck(addedReferences, mapping, key);
                 }
             }
         }
@@ -171,11 +170,20 @@ public final class ForeignKeyEnforcer {
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.ROW_SHARE);
             statement.lock(LockKey.table(mapping.referenced().id()), LockMode.ROW_SHARE);
             Catalog catalog = statement.catalog();
-            return catalog.table(mapping.referencing().id()) == mapping.referencing()
-                            && catalog.table(mapping.referenced().id()) == mapping.referenced()
-                    ? mapping
-                    : mappingIn(catalog, id, mapping.referenced().id());
+            if (catalog.table(mapping.referencing().id()) == mapping.referencing()
+                    && catalog.table(mapping.referenced().id()) == mapping.referenced()) {
+                return mapping;
+            }
+            mappings.remove(id);
+            return mappingIn(catalog, id, mapping.referenced().id());
         });
+    }
+
+    private void addCheck(PendingKeys checks, ForeignKeyMapping mapping, byte[] key) {
+        ForeignKeyMapping locked = lockTables(mapping);
+        if (locked != null) {
+            checks.add(locked, key);
+        }
     }
 
     /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
@@ -253,16 +261,13 @@ public final class ForeignKeyEnforcer {
 
     private void collect(Catalog catalog, TableDef table, WriteSet writeSet, Predicate<ForeignKeyDef> filter) {
         for (ForeignKeyDef foreignKey : table.foreignKeys()) {
-            ForeignKeyMapping mapping =
-                    filter.test(foreignKey) ? lockTables(mapping(new ForeignKeyReference(table, foreignKey))) : null;
-            if (mapping != null) {
-                collectAddedReferences(mapping, writeSet);
+            if (filter.test(foreignKey)) {
+                collectAddedReferences(mapping(new ForeignKeyReference(table, foreignKey)), writeSet);
             }
         }
         for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
-            ForeignKeyMapping mapping = filter.test(reference.key()) ? lockTables(mapping(reference)) : null;
-            if (mapping != null) {
-                collectRemovedKeys(mapping, writeSet);
+            if (filter.test(reference.key())) {
+                collectRemovedKeys(mapping(reference), writeSet);
             }
         }
     }
@@ -278,7 +283,7 @@ public final class ForeignKeyEnforcer {
         while (rows.next()) {
             byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
             if (key != null && before.get(key) == null) {
-                addedReferences.add(mapping, key);
+                addCheck(addedReferences, mapping, key);
             }
         }
     }
@@ -313,7 +318,10 @@ public final class ForeignKeyEnforcer {
         if (mappingBefore == null || writeSet.isTruncated(tableId)) {
             // The foreign key is this transaction's own, or the removed keys are not in the write set.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
-            checks.requireAllKeysExist(mapping);
+            ForeignKeyMapping locked = lockTables(mapping);
+            if (locked != null) {
+                checks.requireAllKeysExist(locked);
+            }
             return;
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
@@ -324,7 +332,7 @@ public final class ForeignKeyEnforcer {
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
                 statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
-                removedKeys.add(mapping, oldKey);
+                addCheck(removedKeys, mapping, oldKey);
             }
         }
     }

@@ -1,20 +1,18 @@
 package org.tarndb.txn.lock;
 
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 
 /**
  * A queued lock request. Mutable fields are guarded by the entry's stripe.
  *
- * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while
- * one of the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the
- * time waited and with the duration of the transactions that have passed, so that overlapping transactions cannot
- * starve the request.
+ * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while one
+ * of the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the time
+ * waited, so that overlapping transactions cannot starve the request.
  */
 final class LockRequest {
     private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_AGE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long USUAL_AGE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final LockOwner owner;
     private final LockEntry entry;
@@ -26,8 +24,6 @@ final class LockRequest {
 
     private boolean granted;
     private boolean yielding;
-    private @Nullable LockOwner oldestBlocker;
-    private long ageLimitNanos;
 
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
@@ -36,7 +32,6 @@ final class LockRequest {
         this.pendingGrant = new Grant(owner, entry, mode);
         // As in PostgreSQL, a row lock that is compatible with the holders is at first granted at once.
         this.yielding = entry.key().kind() == LockKey.Kind.ROW;
-        this.ageLimitNanos = yielding ? 0 : MIN_AGE_LIMIT_NANOS;
     }
 
     LockOwner owner() {
@@ -73,12 +68,12 @@ final class LockRequest {
     /** Decides whether to yield, from the age of the holders and the time waited. */
     void updateYielding(long startNanos, long nowNanos) {
         LockOwner oldest = entry.oldestBlocker(this);
-        if (oldestBlocker != null && oldestBlocker != oldest && oldestBlocker.startNanos() - startNanos > 0) {
-            ageLimitNanos = Math.max(ageLimitNanos, 2 * (nowNanos - oldestBlocker.startNanos()));
+        long waitedNanos = nowNanos - startNanos;
+        long limitNanos = Math.max(Math.min(waitedNanos / 4, USUAL_AGE_LIMIT_NANOS), waitedNanos / 10);
+        if (entry.key().kind() == LockKey.Kind.TABLE) {
+            limitNanos = Math.max(limitNanos, MIN_AGE_LIMIT_NANOS);
         }
-        oldestBlocker = oldest;
-        ageLimitNanos = Math.max(ageLimitNanos, Math.min((nowNanos - startNanos) / 4, MAX_AGE_LIMIT_NANOS));
-        yielding = oldest != null && nowNanos - oldest.startNanos() >= ageLimitNanos;
+        yielding = oldest != null && nowNanos - oldest.startNanos() >= limitNanos;
     }
 
     boolean isGranted() {

@@ -16,7 +16,8 @@ import org.tarndb.txn.lock.LockKey;
  * Thread-safe.
  *
  * <p>The log is a linked list. Only running statements refer to its confirmed part, and only softly, so that an open
- * cursor cannot fill the heap. A statement that has lost the list restarts.
+ * cursor cannot fill the heap. A statement that has lost the list restarts if a key has changed meanwhile, and
+ * otherwise takes a row with the same key for the newest version.
  */
 public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
@@ -41,6 +42,9 @@ public final class KeyMoves {
 
     private volatile SoftReference<Node> start = new SoftReference<>(head);
 
+    /** The highest CSN that has changed a key, as opposed to deleting a row. */
+    private volatile long lastMoveCsn;
+
     /** Returns the start of the log for a statement that is about to choose its read version. */
     SoftReference<Node> start() {
         return start;
@@ -49,6 +53,12 @@ public final class KeyMoves {
     /** Appends the moves of a prepared commit. The caller must still hold the row locks. */
     synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
         for (Map<LockKey, byte[]> newKeys : batches) {
+            for (byte[] newKey : newKeys.values()) {
+                if (newKey != DELETED) {
+                    lastMoveCsn = Math.max(lastMoveCsn, commit.csn());
+                    break;
+                }
+            }
             Node next = new Node();
             tail.csn = commit.csn();
             tail.newKeys = newKeys;
@@ -71,7 +81,7 @@ public final class KeyMoves {
     }
 
     /** One statement's access to the log. Not thread-safe. */
-    static final class Reader {
+    final class Reader {
         private final @Nullable SoftReference<Node> start;
         private final long readCsn;
         /** Soft like {@link #start}, because it retains the log. */
@@ -87,7 +97,10 @@ public final class KeyMoves {
             if (index == null) {
                 Node first = start == null ? null : start.get();
                 if (first == null) {
-                    throw StatementRestart.INSTANCE;
+                    if (lastMoveCsn > readCsn) {
+                        throw StatementRestart.INSTANCE;
+                    }
+                    return new Chain(new Node(), readCsn);
                 }
                 index = new Index(first);
                 cachedIndex = new SoftReference<>(index);

@@ -65,7 +65,7 @@ final class LockEscalation {
         // The changes to a memory table cannot spill, so blocking its other writers would gain little.
         boolean spills = context.stores.engineOf(table) == TableEngine.LSM;
         if (spills && context.memory.requiresEscalation(transaction.lockBytes())) {
-            statement.lock(key, mode);
+            context.rowWaiters.escalate(table.id(), context.env.waits(), () -> statement.lock(key, mode));
             return true;
         }
         return spills

@@ -19,6 +19,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -30,7 +32,6 @@ import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.view.WriteSet;
 
@@ -41,6 +42,7 @@ import org.tarndb.txn.view.WriteSet;
  */
 public final class RunningStatement {
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final TransactionState transaction;
     private final Cancellation cancellation;
@@ -50,6 +52,8 @@ public final class RunningStatement {
     private KeyMoves.@Nullable Reader keyMoves;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = {};
+    /** The transaction's number of locks after the statement locked its targets, or -1 if they were already locked. */
+    private int lockCountOfTargets = -1;
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
@@ -120,6 +124,9 @@ public final class RunningStatement {
         }
         boolean isCurrent = lockForWriting(planned.id());
         TableDef current = requireUnaltered(planned); // Invariant I10
+        if (current != planned && !keepsLabels(planned, current)) {
+            throw concurrentAlteration(planned);
+        }
         if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             throw StatementRestart.INSTANCE;
         }
@@ -128,10 +135,24 @@ public final class RunningStatement {
         return current;
     }
 
+    /** Returns whether every enum label of a table still denotes the same value. */
+    private static boolean keepsLabels(TableDef planned, TableDef current) {
+        for (int i = 0; i < planned.columns().size(); i++) {
+            SqlType type = planned.columns().get(i).type().baseType();
+            if (type.kind() == TypeKind.ENUM
+                    && !current.columns().get(i).type().baseType().enumDef().includes(type.enumDef())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Locks a table for row changes. Returns false if the read version lacks a commit that excluded its writers. */
     public boolean lockForWriting(long tableId) {
         int lockCount = transaction.owner().heldCount();
         lock(LockKey.table(tableId), LockMode.ROW_EXCLUSIVE);
+        lockCountOfTargets =
+                transaction.hasStatementLocks() ? transaction.owner().heldCount() : -1;
         if (transaction.owner().heldCount() == lockCount) {
             return true;
         }
@@ -176,7 +197,7 @@ public final class RunningStatement {
     /** Starts following a row through the primary key changes and deletions since the read version. */
     public KeyMoves.Chain keyMoves(LockKey row) {
         if (keyMoves == null) {
-            keyMoves = new KeyMoves.Reader(keyMovesStart, readVersion.csn());
+            keyMoves = transaction.context().keyMoves.new Reader(keyMovesStart, readVersion.csn());
         }
         return keyMoves.chainOf(row);
     }
@@ -227,20 +248,85 @@ public final class RunningStatement {
         lock(key, mode, LockWait.DEFAULT);
     }
 
+    /**
+     * Locks a row like {@link #lockKey}. If the statement has to wait for its first row, and another transaction then
+     * needs the whole table, it releases its locks for the rest of the wait and restarts.
+     */
+    public boolean lockRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
+        if (wait.rule() != LockWait.Rule.DEFAULT
+                || transaction.owner().heldCount() != lockCountOfTargets
+                || !transaction.canRestartCheaply()) {
+            return lockKey(table, row, mode, wait);
+        }
+        if (lock(row, mode, LockWait.SKIP_LOCKED)) {
+            return true;
+        }
+        RowWaiters.Waiter waiter = transaction.context().rowWaiters.add(table.id());
+        try (Cancellation.Registration registration = waiter.dismissal().follow(cancellation)) {
+            return await(row, mode, wait, waiter.dismissal());
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.LOCK_NOT_AVAILABLE) {
+                throw e;
+            }
+            transaction.releaseStatementLocks();
+        } finally {
+            transaction.context().rowWaiters.remove(waiter);
+        }
+        lock(row, mode);
+        transaction.releaseStatementLocks();
+        throw StatementRestart.AFTER_WAIT;
+    }
+
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
         transaction.reserveMemory(0);
-        if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
-            transaction.addExclusiveTable(key.objectId());
+        if (keyMovesStart != null) {
+            keyMovesStart.get(); // The garbage collector clears a soft reference that has not been used for a while.
         }
-        LockTable locks = transaction.context().locks;
-        if (locks.tryAcquire(transaction.owner(), key, mode)) {
+        if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
+            return excludeWriters(key, mode, wait);
+        }
+        return transaction.context().locks.tryAcquire(transaction.owner(), key, mode)
+                || (wait.rule() != LockWait.Rule.SKIP_LOCKED && await(key, mode, wait, cancellation));
+    }
+
+    /**
+     * A statement that has already excluded the writers of another table waits only briefly, a little longer each time.
+     * It then releases its locks for the rest of the wait and restarts, so that it does not stall those writers (S2).
+     */
+    private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
+        if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }
+        long briefNanos = PARTIAL_LOCK_WAIT_NANOS * transaction.statementExclusions();
+        boolean brief = wait.rule() == LockWait.Rule.DEFAULT
+                && briefNanos > 0
+                && briefNanos < transaction.lockTimeoutNanos()
+                && transaction.canRestartCheaply();
+        try {
+            if (!await(key, mode, brief ? LockWait.atMost(briefNanos) : wait, cancellation)) {
+                return false;
+            }
+        } catch (TarnException e) {
+            if (!brief || e.code() != ErrorCode.LOCK_TIMEOUT) {
+                throw e;
+            }
+            transaction.releaseStatementLocks();
+            await(key, mode, wait, cancellation);
+            transaction.addExclusiveTable(key.objectId());
+            throw StatementRestart.AFTER_WAIT;
+        }
+        transaction.addExclusiveTable(key.objectId());
+        return true;
+    }
 
+    private boolean await(LockKey key, LockMode mode, LockWait wait, Cancellation stop) {
         Cancellation combined = transaction.abortSignal().newChild();
-        try (Cancellation.Registration registration = combined.follow(cancellation)) {
-            return locks.acquire(transaction.owner(), key, mode, wait, transaction.lockTimeoutNanos(), combined);
+        try (Cancellation.Registration registration = combined.follow(stop)) {
+            return transaction
+                    .context()
+                    .locks
+                    .acquire(transaction.owner(), key, mode, wait, transaction.lockTimeoutNanos(), combined);
         }
     }
 
@@ -398,9 +484,10 @@ public final class RunningStatement {
                             planned.describe() + " was " + (current == null ? "dropped" : "altered") + " concurrently")
                     .withHint("Retry the transaction.");
         }
-        return current != null && current.name().equals(planned.name())
-                ? StatementRestart.INSTANCE
-                : StatementRestart.WRONG_OBJECT;
+        if (current == null || !current.name().equals(planned.name())) {
+            transaction.releaseStatementLocks(); // The name now denotes another object, if any.
+        }
+        return StatementRestart.INSTANCE;
     }
 
     public void changeCatalog(CatalogChange change) {

@@ -5,8 +5,8 @@ public final class StatementRestart extends RuntimeException {
     private static final long serialVersionUID = 1L;
     public static final StatementRestart INSTANCE = new StatementRestart();
 
-    /** Also releases the statement's locks, because it has locked an object that no longer has the requested name. */
-    public static final StatementRestart WRONG_OBJECT = new StatementRestart();
+    /** Signals a restart after the statement has released its locks for a wait. Nothing need have changed. */
+    public static final StatementRestart AFTER_WAIT = new StatementRestart();
 
     private StatementRestart() {
         super(null, null, false, false);

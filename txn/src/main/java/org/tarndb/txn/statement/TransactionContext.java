@@ -41,6 +41,7 @@ public final class TransactionContext {
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
     final KeyMoves keyMoves = new KeyMoves();
+    final RowWaiters rowWaiters = new RowWaiters();
     private final @Nullable MaintenanceScheduler scheduler;
     private final @Nullable WriteThrottle throttle;
 

@@ -32,6 +32,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * thread-safe, but monitoring may read stale values from other threads.
  */
 public final class TransactionState extends ActiveTransaction {
+    private static final long KEY_MOVE_BYTES = 64;
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
     private static final long LOCK_BYTES = 256;
 
@@ -52,6 +53,10 @@ public final class TransactionState extends ActiveTransaction {
     private long statementNumber = -1;
     private Cancellation statementCancellation = Cancellation.never();
     private @Nullable SortFiles statementFiles;
+    /** The number of locks at the start of the running statement, or -1 between statements. */
+    private int statementLockCount = -1;
+    /** The number of times that the running statement has acquired a lock that excludes writers. */
+    private int statementExclusions;
 
     private @Nullable DatabaseVersion snapshot;
     /** Null unless the transaction is serializable and may write. */
@@ -75,6 +80,7 @@ public final class TransactionState extends ActiveTransaction {
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
 
+    private long keyMoveBytes;
     private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
 
     private final ChangedCatalog readCatalog = new ChangedCatalog();
@@ -203,6 +209,27 @@ public final class TransactionState extends ActiveTransaction {
             exclusiveTables = new HashSet<>();
         }
         exclusiveTables.add(tableId);
+        statementExclusions++;
+    }
+
+    int statementExclusions() {
+        return statementExclusions;
+    }
+
+    /** Returns whether a statement is running, as opposed to a commit or a cursor, and has changed no row yet. */
+    boolean canRestartCheaply() {
+        return statementLockCount >= 0 && changes.writeSet() == changesBefore.writeSet();
+    }
+
+    boolean hasStatementLocks() {
+        return statementLockCount >= 0 && owner.heldCount() > statementLockCount;
+    }
+
+    /** Releases the locks of a statement that is about to restart. */
+    void releaseStatementLocks() {
+        if (statementLockCount >= 0) {
+            releaseLocksAfter(statementLockCount);
+        }
     }
 
     @Nullable
@@ -213,6 +240,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Records simultaneous primary key changes, as a map from each row to its new key. */
     public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
         keyMoves.add(newKeys);
+        keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
     }
 
     /** Announces a prepared commit to the statements that wait for its locks. Must precede their release. */
@@ -319,7 +347,7 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     long lockBytes() {
-        return owner.heldCount() * LOCK_BYTES;
+        return owner.heldCount() * LOCK_BYTES + keyMoveBytes;
     }
 
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
@@ -372,10 +400,10 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /** The state that a failed statement or a rollback to a savepoint restores, apart from locks. */
-    public record Mark(Changes changes, ConstraintModes constraintModes, int keyMoveCount) {}
+    public record Mark(Changes changes, ConstraintModes constraintModes, int keyMoveCount, long keyMoveBytes) {}
 
     public Mark mark() {
-        return new Mark(changes, constraintModes, keyMoves.size());
+        return new Mark(changes, constraintModes, keyMoves.size(), keyMoveBytes);
     }
 
     /** Restores an earlier state without adjusting the memory reservation. */
@@ -383,6 +411,7 @@ public final class TransactionState extends ActiveTransaction {
         changes = earlier.changes;
         constraintModes = earlier.constraintModes;
         keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
+        keyMoveBytes = earlier.keyMoveBytes;
     }
 
     public void beginStatement(String sql, Cancellation cancellation) {
@@ -391,6 +420,8 @@ public final class TransactionState extends ActiveTransaction {
         owner.setStatement(sql);
         changesBefore = changes;
         ownsSnapshot = snapshot == null;
+        statementLockCount = owner.heldCount();
+        statementExclusions = 0;
     }
 
     public void endStatement() {
@@ -398,6 +429,7 @@ public final class TransactionState extends ActiveTransaction {
         deleteStatementFiles();
         changesBefore = Changes.NONE;
         keyMovesStart = null;
+        statementLockCount = -1;
         trimMemory();
     }
 

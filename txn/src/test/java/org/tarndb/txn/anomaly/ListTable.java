@@ -13,6 +13,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestRows;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
@@ -87,7 +88,7 @@ final class ListTable {
                 throw new AssertionError("the list " + key + " is missing");
             }
             String text = table().layout().decode(old)[1] + "," + value;
-            if (!statement.rows().update(table(), rowKey, old, row(key, text))) {
+            if (!TestRows.update(statement.rows(), table(), rowKey, old, row(key, text))) {
                 throw new AssertionError("the list " + key + " was changed by this statement before");
             }
             return 0;

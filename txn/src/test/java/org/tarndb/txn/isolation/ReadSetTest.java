@@ -28,6 +28,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.StatementBody;
+import org.tarndb.txn.TestRows;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableSpec;
@@ -178,7 +179,7 @@ class ReadSetTest {
         run(scope -> {
             byte[] row = scope.view().table(table).get(key(12));
             assertNotNull(row);
-            scope.rows().update(table, key(12), row, row.clone());
+            TestRows.update(scope.rows(), table, key(12), row, row.clone());
             return 0;
         });
         assertFails(() -> reads.validate(database.confirmedVersion()));

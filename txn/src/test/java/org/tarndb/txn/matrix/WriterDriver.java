@@ -15,6 +15,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.TestDatabase;
+import org.tarndb.txn.TestRows;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.TransactionInfo;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -75,7 +76,7 @@ final class WriterDriver {
         } else if (op instanceof Op.Delete delete) {
             byte[] old = scope.view().table(table).get(db.key(delete.a()));
             if (old != null) {
-                scope.rows().delete(table, db.key(delete.a()), old);
+                TestRows.delete(scope.rows(), table, db.key(delete.a()), old);
             }
         }
     }
@@ -88,7 +89,7 @@ final class WriterDriver {
             java.util.function.UnaryOperator<Row> change) {
         byte[] old = scope.view().table(table).get(db.key(a));
         if (old != null) {
-            scope.rows().update(table, db.key(a), old, encode(table, change.apply(decode(table, old))));
+            TestRows.update(scope.rows(), table, db.key(a), old, encode(table, change.apply(decode(table, old))));
         }
     }
 

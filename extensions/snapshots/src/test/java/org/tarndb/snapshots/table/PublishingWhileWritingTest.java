@@ -31,6 +31,8 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.lock.LockWait;
 
 /**
  * Commits transactions from the publishing thread between file uploads. The test would deadlock if publishing blocked
@@ -95,6 +97,7 @@ class PublishingWhileWritingTest {
                 byte[] row =
                         Objects.requireNonNull(statement.view().table(table()).get(key));
                 long balance = table().layout().getLong(row, 1) + (id == from ? -1 : 1);
+                statement.rows().lockRow(table(), key, row, LockMode.WRITE, LockWait.DEFAULT);
                 statement.rows().update(table(), key, row, table().layout().encode(new Object[] {id, balance}));
             }
         });

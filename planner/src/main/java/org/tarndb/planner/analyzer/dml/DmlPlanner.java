@@ -55,6 +55,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
 
 /** The planner that turns one INSERT, UPDATE, DELETE or MERGE into a {@link TableModify}. */
 public final class DmlPlanner {
@@ -190,7 +191,24 @@ public final class DmlPlanner {
         }
         requirePrivilege(action);
         ArbiterInference inference = new ArbiterInference(table, planner.context());
-        return new OnConflict(planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())), action);
+        return new OnConflict(
+                planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())),
+                action,
+                updateMode(action));
+    }
+
+    /** Chooses the mode from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
+    private @Nullable LockMode updateMode(Action action) {
+        if (action.kind() == Action.Kind.NOTHING) {
+            return null;
+        }
+        return action.values().stream().anyMatch(value -> isKey(value.ordinal())) ? LockMode.KEY_WRITE : LockMode.WRITE;
+    }
+
+    private boolean isKey(int ordinal) {
+        return table.primaryKey().contains(ordinal)
+                || table.entries().stream()
+                        .anyMatch(index -> index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
     }
 
     private TableModify update(Update node) {

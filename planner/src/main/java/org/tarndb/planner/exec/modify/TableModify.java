@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
+import org.tarndb.txn.lock.LockMode;
 
 /**
  * The plan that writes rows to a table. For each source row, MERGE performs the first action whose condition is true,
@@ -60,8 +61,16 @@ public record TableModify(
         }
     }
 
-    /** The action that replaces a conflicting insert. Null arbiters stand for all unique keys. */
-    public record OnConflict(Upsert.@Nullable Arbiters arbiters, Action action) {}
+    /**
+     * The action that replaces a conflicting insert.
+     *
+     * @param arbiters null for all unique keys
+     * @param updateMode the mode in which the conflicting row is locked, or null for DO NOTHING
+     */
+    public record OnConflict(
+            Upsert.@Nullable Arbiters arbiters,
+            Action action,
+            @Nullable LockMode updateMode) {}
 
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {

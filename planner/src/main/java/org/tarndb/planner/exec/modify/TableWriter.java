@@ -44,9 +44,7 @@ public final class TableWriter {
         this.context = context;
         this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
-        this.upsert = onConflict == null
-                ? null
-                : rows.upsert(table, onConflict.arbiters(), onConflict.action().kind() == Action.Kind.UPDATE);
+        this.upsert = onConflict == null ? null : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.current = new CurrentRow(table);
         if (plan.isBulkInsert()) {
@@ -148,9 +146,9 @@ public final class TableWriter {
         RowWriter.LockedRow locked = rows.lockRow(table, key, row, mode, LockWait.DEFAULT);
         if (locked.row() == row) {
             if (updated == null) {
-                rows.deleteLocked(table, key, row);
+                rows.delete(table, key, row);
             } else {
-                rows.updateLocked(table, key, row, updated);
+                rows.update(table, key, row, updated);
             }
             recordChange();
         } else if (locked.row() != null || !rows.isModified(table, locked.key())) {
