@@ -80,8 +80,12 @@ setDatabase
 
 // SHOW TABLES also matches showVariable. This rule wins because it comes first in the statement rule.
 showCatalog
-    : SHOW (TABLES | INDEXES | CREATE DATABASE)
+    : SHOW (TABLES | INDEXES | CREATE DATABASE selectedTables?)
     | (DESCRIBE | SHOW CREATE (TABLE | VIEW)) qualifiedName
+    ;
+
+selectedTables
+    : FOR TABLE qualifiedName (COMMA qualifiedName)*
     ;
 
 showVariable
@@ -116,7 +120,9 @@ checkpoint
     ;
 
 backup
-    : BACKUP TO STRING
+    : BACKUP TO STRING (RETAIN retention)? (WITH optionList)?
+    | (SHOW | CHECK) BACKUPS FROM STRING (WITH optionList)?
+    | RESTORE FROM STRING TO STRING (WITH optionList)?
     ;
 
 checkTable

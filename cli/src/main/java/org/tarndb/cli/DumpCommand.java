@@ -16,6 +16,8 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.DatabaseUrl;
@@ -47,6 +49,12 @@ final class DumpCommand extends BaseCommand {
             names = {"-s", "--schema-only"},
             description = "Omit the rows and the sequence positions.")
     boolean schemaOnly;
+
+    @Option(
+            names = {"-t", "--table"},
+            paramLabel = "TABLE",
+            description = "Dump only this table or view, named as in SQL. Can be repeated.")
+    List<String> tables = new ArrayList<>();
 
     DumpCommand() {
         this(StandardStreams.system().out());
@@ -91,7 +99,7 @@ final class DumpCommand extends BaseCommand {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TIME ZONE 'UTC'");
             statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY");
-            try (ResultSet script = statement.executeQuery("SHOW CREATE DATABASE")) {
+            try (ResultSet script = statement.executeQuery("SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {
                 out.write("-- Tarn " + connection.getMetaData().getDatabaseProductVersion() + " database dump\n\n");
                 while (script.next()) {
                     writeStatement(connection, script.getString(1), out);

@@ -15,8 +15,11 @@ import picocli.CommandLine.Command;
             ServerCommand.class,
             ClusterCommand.class,
             DumpCommand.class,
-            BackupCommand.class,
+            BackupCommand.Create.class,
+            BackupCommand.Show.class,
+            BackupCommand.Restore.class,
             CheckCommand.class,
+            SalvageCommand.class,
             DemoCommand.class
         })
 public final class TarnCommand {

@@ -1,6 +1,7 @@
 package org.tarndb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
@@ -11,7 +12,12 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,12 +126,95 @@ class DumpAndBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"copy", "it's, a copy"})
-    void backupIsUsableDatabase(String name) {
+    void backsUpAndRestores(String name) {
         csv("CREATE TABLE t (n int); INSERT INTO t VALUES (7)", path("a"));
         assertEquals(0, tarn("backup", path("a"), path(name)));
-        assertEquals(1, tarn("backup", path("a"), path(name)), "the directory is not empty");
-        assertEquals(0, tarn("check", path(name)));
-        assertEquals("n\n7\n", csv("TABLE t", path(name)));
+        csv("INSERT INTO t VALUES (8)", path("a"));
+        assertEquals(0, tarn("backup", path("a"), path(name), "--retain=2", "--retain-days=1"));
+        assertEquals(0, tarn("backups", path(name)));
+        assertEquals(0, tarn("backups", path(name), "--check"));
+        assertEquals(0, tarn("restore", path(name), path("b"), "--backup=1"));
+        assertEquals(1, tarn("restore", path(name), path("b")), "the directory is not empty");
+        assertEquals(0, tarn("check", path("b")));
+        assertEquals("n\n7\n", csv("TABLE t", path("b")));
+    }
+
+    /** Follows the guide. */
+    @Test
+    void undoesDropTable() {
+        String time = csv("""
+                        CREATE TYPE state AS ENUM ('open', 'paid');
+                        CREATE TABLE customers (id int PRIMARY KEY);
+                        CREATE TABLE orders (id serial PRIMARY KEY, customer int REFERENCES customers, state state);
+                        CREATE INDEX ON orders (state);
+                        CREATE USER ann;
+                        GRANT SELECT ON orders TO ann;
+                        SET DATABASE archive '%1$s';
+                        BACKUP TO '%1$s';
+                        INSERT INTO customers VALUES (1);
+                        INSERT INTO orders (customer, state) VALUES (1, 'open'), (1, 'paid');
+                        SELECT clock_timestamp()
+                        """.formatted(path("backups")), path("a"))
+                .lines()
+                .reduce("", (earlier, later) -> later);
+        String before = dump(new StringWriter(), path("a"));
+        assertFalse(before.contains("backups"), "a copy must not inherit the archive");
+        csv("DROP TABLE orders", path("a"));
+        assertEquals(0, tarn("restore", path("backups"), path("b"), "--time", time));
+        csv(dump(new StringWriter(), path("b"), "--table", "orders"), path("a"));
+        assertEquals(before, dump(new StringWriter(), path("a")));
+        assertEquals(1, tarn("dump", path("a"), "-t", "missing"));
+    }
+
+    @Test
+    void salvageRemovesViolatedConstraints() throws IOException {
+        csv("""
+                CREATE TABLE parent (id int PRIMARY KEY, code int UNIQUE);
+                INSERT INTO parent SELECT n, n FROM generate_series(1, 20000) n;
+                CREATE TABLE child (id int REFERENCES parent, code int REFERENCES parent (code))
+                """, path("a"));
+        Set<Path> oldRuns = runs();
+        // Without these changes, row 5 has the code of the row that is inserted afterward.
+        csv("""
+                UPDATE parent SET code = -code WHERE id <= 1000;
+                INSERT INTO parent VALUES (0, 0)
+                """, path("a"));
+        Set<Path> lostRuns = runs();
+        lostRuns.removeAll(oldRuns);
+        csv("INSERT INTO parent VALUES (20001, 5); INSERT INTO child VALUES (0, 5)", path("a"));
+        assertEquals(0, tarn("salvage", path("a"), path("intact")));
+        assertEquals(dump(new StringWriter(), path("a")), dump(new StringWriter(), path("intact")));
+        for (Path run : lostRuns) {
+            Files.deleteIfExists(run);
+        }
+        Map<Path, String> before = contentsOf("a");
+        StringWriter out = new StringWriter();
+        assertEquals(
+                1,
+                Commands.create(new TarnCommand()).setOut(new PrintWriter(out)).execute("salvage", path("a"), path("b")));
+        for (String text : List.of("(id)=(0) through (id)=(1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
+            assertTrue(out.toString().contains(text), out::toString);
+        }
+        assertEquals(before, contentsOf("a"));
+        assertEquals(0, tarn("check", path("b")));
+        assertEquals("count\n20001\n", csv("SELECT count(*) FROM parent", path("b")));
+        assertEquals(2, tarn("salvage", path("a"), path("a/inside")));
+    }
+
+    private Set<Path> runs() throws IOException {
+        Set<Path> runs = new HashSet<>(contentsOf("a").keySet());
+        runs.removeIf(file -> !file.toString().endsWith(".run"));
+        return runs;
+    }
+
+    private Map<Path, String> contentsOf(String database) throws IOException {
+        Map<Path, String> contents = new HashMap<>();
+        try (Stream<Path> files = Files.walk(directory.resolve(database))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                contents.put(file, Files.getLastModifiedTime(file) + " " + Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return contents;
     }
 
     @ParameterizedTest
@@ -134,13 +223,14 @@ class DumpAndBackupTest {
         assertEquals(1, tarn("dump", path(name), "-o", path("out.sql")));
         assertEquals(1, tarn("backup", path(name), path("copy")));
         assertEquals(2, tarn("check", path(name)));
+        assertEquals(1, tarn("restore", path(name), path("copy")));
         try (Stream<Path> files = Files.list(directory)) {
             assertEquals(List.of(), files.toList());
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"shell", "dump", "backup", "check"})
+    @ValueSource(strings = {"shell", "dump", "backup", "backups", "restore", "salvage", "check"})
     void acceptsHelpAndVersion(String command) {
         assertEquals(0, tarn(command, "--help"));
         assertEquals(0, tarn(command, "--version"));

@@ -39,6 +39,8 @@ class LauncherTest {
                 "shell",
                 "dump",
                 "backup",
+                "restore",
+                "salvage",
                 "demo",
                 "demo snapshots",
                 "demo cluster",

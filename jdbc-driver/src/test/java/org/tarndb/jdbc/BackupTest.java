@@ -35,6 +35,12 @@ class BackupTest {
         return DriverManager.getConnection("jdbc:tarn:" + temporary.resolve(name) + ";allowed_locations=" + temporary);
     }
 
+    private void restore(Connection connection, String location, String target, String options) throws SQLException {
+        Sql.column(
+                connection,
+                "RESTORE FROM '" + temporary.resolve(location) + "' TO '" + temporary.resolve(target) + "'" + options);
+    }
+
     private static void load(Connection connection) throws SQLException {
         Sql.run(connection, "CREATE TABLE account (id INT PRIMARY KEY, amount INT NOT NULL, transfers INT NOT NULL)");
         Sql.run(connection, "CREATE INDEX by_amount ON account (amount)");
@@ -83,6 +89,8 @@ class BackupTest {
     void backupIsConsistentUnderConcurrentWrites() throws Exception {
         try (Connection connection = connect("db")) {
             load(connection);
+            Sql.run(connection, "SET DATABASE archive '" + temporary.resolve("backups") + "'");
+            Sql.run(connection, "SET DATABASE archive_interval INTERVAL '0.1' SECOND");
             Transfers transfers = new Transfers();
             Thread thread = new Thread(transfers, "transfers");
             thread.start();
@@ -92,12 +100,12 @@ class BackupTest {
                 String target = temporary.resolve("backup" + i).toString();
                 long csn;
                 try (Statement statement = connection.createStatement();
-                        ResultSet rows = statement.executeQuery("BACKUP TO '" + target + "'")) {
+                        ResultSet rows = statement.executeQuery("BACKUP TO '" + temporary.resolve("backups") + "'")) {
                     assertTrue(rows.next());
-                    assertEquals(target, rows.getString("DIRECTORY"));
+                    assertEquals(i + 1, rows.getLong("backup"));
                     csn = rows.getLong("CSN");
-                    assertTrue(rows.getLong("BYTES") > 0);
                 }
+                restore(connection, "backups", "backup" + i, " WITH (csn = " + csn + ")");
                 assertTrue(DirectoryCheck.run(Env.system(), Path.of(target)).isSound());
                 try (Connection backup = connect("backup" + i)) {
                     assertEquals(
@@ -125,6 +133,13 @@ class BackupTest {
             assertEquals(
                     TOTAL,
                     Sql.column(connection, "SELECT sum(amount) FROM account").get(0));
+            Sql.await(() -> Sql.column(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database")
+                    .equals(List.of(true)));
+            restore(connection, "backups", "latest", " WITH (backup = 1)");
+            try (Connection latest = connect("latest")) {
+                String rows = "SELECT amount || ' ' || transfers FROM account ORDER BY id";
+                assertEquals(Sql.column(connection, rows), Sql.column(latest, rows));
+            }
         }
     }
 
@@ -133,10 +148,20 @@ class BackupTest {
         try (Connection memory = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + temporary)) {
             load(memory);
             Sql.run(memory, "DELETE FROM account WHERE id >= 10");
-            try (Statement statement = memory.createStatement()) {
-                statement.execute("BACKUP TO '" + temporary.resolve("kept") + "'");
-                Sql.assertState("42710", () -> statement.execute("BACKUP TO '" + temporary.resolve("kept") + "'"));
+            String location = "'" + temporary.resolve("backups") + "'";
+            Sql.assertState("42704", () -> restore(memory, "backups", "kept", ""));
+            Sql.column(memory, "BACKUP TO " + location);
+            try (PreparedStatement backup = memory.prepareStatement("BACKUP TO " + location + " RETAIN ? VERSIONS")) {
+                backup.setInt(1, 1);
+                backup.execute();
             }
+            assertEquals(List.of(2L), Sql.column(memory, "SHOW BACKUPS FROM " + location));
+            assertEquals(List.of("OK"), Sql.column(memory, "CHECK BACKUPS FROM " + location));
+            Sql.assertState("42704", () -> restore(memory, "backups", "kept", " WITH (backup = 1)"));
+            Sql.assertState("22023", () -> restore(memory, "backups", "kept", " WITH (point = 1)"));
+            Sql.assertState("55000", () -> Sql.run(memory, "SET DATABASE archive " + location));
+            restore(memory, "backups", "kept", "");
+            Sql.assertState("42710", () -> restore(memory, "backups", "kept", ""));
         }
         try (Connection backup = connect("kept")) {
             assertEquals(10L, Sql.column(backup, "SELECT count(*) FROM account").get(0));
@@ -150,14 +175,10 @@ class BackupTest {
         System.setProperty("user.home", temporary.toString());
         try (Connection memory = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + temporary)) {
             Sql.run(memory, "CREATE TABLE t (id INT PRIMARY KEY)");
-            assertEquals(
-                    temporary.resolve("in/home").toString(),
-                    Sql.column(memory, "BACKUP TO '~/in/home'").get(0));
-            Path relative = workingDirectory.relativize(temporary.resolve("relative"));
-            assertEquals(
-                    temporary.resolve("relative").toString(),
-                    Sql.column(memory, "BACKUP TO '" + relative + "'").get(0));
-            for (String invalid : new String[] {"", " ", "a\0b"}) {
+            Sql.column(memory, "BACKUP TO '~/backups'");
+            Path relative = workingDirectory.relativize(temporary.resolve("backups"));
+            Sql.column(memory, "RESTORE FROM '" + relative + "' TO '~/in/home'");
+            for (String invalid : new String[] {"", " ", "a\0b", "s3://key:secret@bucket/a", "file:a"}) {
                 Sql.assertState("22023", () -> Sql.column(memory, "BACKUP TO '" + invalid + "'"));
             }
             try (Connection backup = DriverManager.getConnection("jdbc:tarn:~/in/home")) {
@@ -165,6 +186,40 @@ class BackupTest {
             }
         } finally {
             System.setProperty("user.home", home);
+        }
+    }
+
+    @Test
+    void respectsAllowedLocations() throws SQLException {
+        try (Connection connection = connect("db")) {
+            Sql.column(connection, "BACKUP TO '" + temporary.resolve("backups") + "'");
+            String outside = "'" + temporary.resolveSibling("outside") + "'";
+            for (String sql : List.of(
+                    "BACKUP TO 's3://bucket/a'",
+                    "SHOW BACKUPS FROM " + outside,
+                    "CHECK BACKUPS FROM " + outside,
+                    "SET DATABASE archive " + outside,
+                    "SET DATABASE archive '" + temporary.resolve("db/inside") + "'",
+                    "SET DATABASE archive_object_store 'undefined'",
+                    "RESTORE FROM " + outside + " TO '" + temporary.resolve("copy") + "'",
+                    "RESTORE FROM '" + temporary.resolve("backups") + "' TO " + outside)) {
+                Sql.assertState("42501", () -> connection.createStatement().execute(sql));
+            }
+            Sql.run(connection, "SET DATABASE archive '" + temporary.resolve("backups") + "'");
+        }
+        // A connection that may not write the archive keeps the records for one that may.
+        try (Connection restricted = DriverManager.getConnection("jdbc:tarn:" + temporary.resolve("db"))) {
+            Sql.run(restricted, "CREATE TABLE t AS SELECT n, md5(n::text) FROM generate_series(1, 20000) n");
+            Sql.await(() -> Sql.column(restricted, "SELECT archive_error FROM information_schema.tarn_database")
+                    .toString()
+                    .contains("permission denied"));
+        }
+        connect("db").close();
+        try (Connection connection = connect("other")) {
+            restore(connection, "backups", "copy", "");
+        }
+        try (Connection copy = connect("copy")) {
+            assertEquals(List.of(20000L), Sql.column(copy, "SELECT count(*) FROM t"));
         }
     }
 }

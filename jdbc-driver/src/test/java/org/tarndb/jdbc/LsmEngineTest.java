@@ -43,6 +43,9 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.YieldingFileSystem;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 
@@ -424,8 +427,15 @@ class LsmEngineTest {
     void backupSpansCompaction() throws SQLException {
         load(0, 1000);
         Path target = DIRECTORY.resolveSibling("backup");
-        Actor copier = scheduler.actor("backup", () -> database.backup(target, Cancellation.never()));
-        scheduler.runOne();
+        BackupLocation location = new BackupLocation(DIRECTORY.resolveSibling("backups").toString(), null);
+        ExternalAccess all = ExternalAccess.allowing("*");
+        Actor copier = scheduler.actor("backup", () -> {
+            database.backups().create(location, null, all, Cancellation.never());
+            database.backups().restore(location, RecoveryTarget.LATEST, target.toString(), all, Cancellation.never());
+        });
+        while (!files.exists(DIRECTORY.resolveSibling("backups").resolve("runs"))) {
+            scheduler.runOne();
+        }
         copier.hold();
         run("DELETE FROM t", "VACUUM");
         copier.release();

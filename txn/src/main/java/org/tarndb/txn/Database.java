@@ -21,6 +21,7 @@ import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.ActiveTransaction;
@@ -34,8 +35,6 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SessionMemory;
-import org.tarndb.txn.recovery.BackupResult;
-import org.tarndb.txn.recovery.BackupWriter;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TemporarySchemas;
@@ -229,17 +228,9 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /**
-     * Copies the newest confirmed version to a new database without blocking writers. The copy is durable on return.
-     * In-memory databases can be backed up too.
-     *
-     * @param target a directory that is empty or does not exist, resolved against the working directory
-     * @throws TarnException BACKUP_TARGET_NOT_EMPTY, IO_ERROR or DISK_FULL; an incomplete copy cannot be opened
-     */
-    public BackupResult backup(Path target, Cancellation cancellation) {
-        try (Pin pin = stores().pin()) {
-            return BackupWriter.write(runtime.env, runtime.pipeline.confirmedState(), target, cancellation);
-        }
+    /** Returns the backup and restore operations. */
+    public Backups backups() {
+        return runtime.backups;
     }
 
     /** Returns the storage. A caller that reads a version outside a transaction must hold one of its pins. */

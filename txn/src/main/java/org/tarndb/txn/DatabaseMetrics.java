@@ -40,6 +40,9 @@ final class DatabaseMetrics {
         if (runtime.maintenance != null) {
             runtime.maintenance.registerMetrics(metrics, runtime.pipeline::confirmed);
         }
+        if (runtime.archiver != null) {
+            runtime.archiver.registerMetrics(metrics);
+        }
         if (runtime.checkpointer != null) {
             runtime.checkpointer.registerMetrics(metrics);
         }

@@ -21,6 +21,8 @@ import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.backup.Archiver;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
@@ -73,6 +75,8 @@ final class DatabaseRuntime {
     final @Nullable MaintenanceScheduler scheduler;
     final @Nullable Checkpointer checkpointer;
     final @Nullable DatabaseFiles files;
+    final @Nullable Archiver archiver;
+    final Backups backups;
     final List<String> recoveryWarnings;
 
     @GuardedBy("this")
@@ -112,6 +116,7 @@ final class DatabaseRuntime {
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
         stores.addRoots(history::stores);
         RunningBuilds running = new RunningBuilds(version);
+        this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::ownerId);
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(id, tipCsn()))
                 : attachPublications(files == null ? env.entropy().nextUuid() : files.databaseId(), version.csn());
@@ -119,6 +124,7 @@ final class DatabaseRuntime {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
             publications.onConfirmed(confirmed);
+            notifyArchiver(confirmed);
         });
 
         if (journal != null) {
@@ -127,7 +133,7 @@ final class DatabaseRuntime {
 
         this.checkpointer = journal == null || stored == null
                 ? null
-                : new Checkpointer(env, pipeline, stored.maintenance(), journal, options.checkpointJournalBytes());
+                : new Checkpointer(env, pipeline, stored.maintenance(), journal, options.checkpointJournalBytes(), Objects.requireNonNull(archiver)::beforeCheckpoint);
         this.scheduler = checkpointer != null || maintenance == null
                 ? checkpointer
                 : new InlineMaintenance(env.waits(), pipeline, maintenance);
@@ -141,6 +147,7 @@ final class DatabaseRuntime {
                         : SortFiles.in(env.files(), files.temporaryDirectory()),
                 memory,
                 stores);
+        this.backups = new Backups(env, pipeline, sorts, files == null ? env.entropy().nextUuid() : files.databaseId(), archiver);
         this.context = new TransactionContext(
                 env,
                 pipeline,
@@ -157,7 +164,7 @@ final class DatabaseRuntime {
                 context::nextObjectId,
                 running);
         this.replica = journal instanceof ReplicatedJournal replicated
-                ? new Replica(context, replicated, Objects.requireNonNull(checkpointer), Objects.requireNonNull(files))
+                ? new Replica(context, replicated, Objects.requireNonNull(checkpointer), Objects.requireNonNull(archiver), Objects.requireNonNull(files))
                 : null;
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
@@ -191,6 +198,7 @@ final class DatabaseRuntime {
         pipeline.holdLatch();
         try {
             publications.onConfirmed(confirmedVersion());
+            notifyArchiver(confirmedVersion());
         } finally {
             pipeline.releaseLatch();
         }
@@ -220,7 +228,7 @@ final class DatabaseRuntime {
             throw new TarnException(
                             ErrorCode.CLUSTER_MISMATCH,
                             "database \"" + files.directory() + "\" is a member of cluster " + position.clusterId())
-                    .withHint("Open it with the node and peers properties. BACKUP then creates a standalone copy.");
+                    .withHint("Open it with the node and peers properties. Restoring a backup creates a standalone copy.");
         }
         stored.checkpoints().removeLeftovers();
         long epoch = files.incrementOpenCount(
@@ -307,7 +315,8 @@ final class DatabaseRuntime {
     }
 
     private void closeCheckpointer(boolean journalHealthy) {
-        try (scheduler) {
+        try (archiver;
+                scheduler) {
             if (checkpointer != null && journalHealthy) {
                 checkpointer.checkpointBeforeClose();
             }
@@ -326,6 +335,16 @@ final class DatabaseRuntime {
                 throw e;
             }
         }
+    }
+
+    private void notifyArchiver(DatabaseVersion confirmed) {
+        if (archiver != null) {
+            archiver.onConfirmed(confirmed);
+        }
+    }
+
+    private UUID ownerId() {
+        return backups.ownerId();
     }
 
     private long tipCsn() {

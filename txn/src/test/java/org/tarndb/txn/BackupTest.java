@@ -1,167 +1,395 @@
 package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.txn.BackupFixture.ALL;
+import static org.tarndb.txn.BackupFixture.LOCATION;
+import static org.tarndb.txn.BackupFixture.REPOSITORY;
+import static org.tarndb.txn.BackupFixture.atCsn;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.check.CheckReport;
-import org.tarndb.txn.check.DirectoryCheck;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.journal.SyncPolicy;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.txn.backup.BackupInfo;
+import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.indexbuild.BuildOptions;
-import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.recovery.BackupResult;
+import org.tarndb.txn.snapshot.RetentionPolicy;
 
-/** Tests that a backup either contains exactly the version at its CSN or cannot be opened. */
+/** Tests that every restore equals the source at its CSN, or fails with a clear error. */
 class BackupTest {
-    private static final Path TARGET = Path.of("/backups/one").toAbsolutePath();
-    private static final Map<Long, Object> ROWS = new TreeMap<>(Map.of(1L, 10L, 2L, 20L, 3L, 30L));
+    /** The sweeps cut the power at every n-th file change. Use {@code -Dstride=1} for all of them. */
+    private static final int STRIDE = Integer.getInteger("stride", 17);
 
-    /** Creates a database with rows, an index and commits that are not checkpointed. */
-    private static TestDatabase database(SimulatedFileSystem files) {
-        TestDatabase db =
-                TestDatabase.onFiles(1, files, DatabaseOptions.defaults(), BuildOptions.DEFAULT, name -> false);
-        db.load(1, 10, 2, 20);
-        db.startBuild("I", true);
-        db.scheduler.runUntilIdle();
-        db.load(3, 30);
-        return db;
+    private static final DatabaseOptions LSM = TestStorage.LSM.options();
+
+    private static BackupFixture archiving(long seed, DatabaseOptions options) {
+        BackupFixture source = new BackupFixture(seed, options);
+        source.setArchive(REPOSITORY.toString());
+        source.write(20, 60);
+        source.backUp(null);
+        return source;
     }
 
-    private static BackupResult backup(TestDatabase db) {
-        return db.database.backup(TARGET, Cancellation.never());
+    private static void assertFails(ErrorCode code, String text, Executable action) {
+        TarnException error = assertThrows(TarnException.class, action);
+        assertEquals(code, error.code(), error::toString);
+        assertTrue(error.toString().contains(text), error::toString);
     }
 
-    private static Map<Long, Object> readBackup(SimulatedFileSystem files) {
-        CheckReport report = DirectoryCheck.run(files.env(5), TARGET);
-        assertEquals(List.of(), report.problems());
-        try (TestDatabase helper = database(new SimulatedFileSystem());
-                Database opened = Database.open(TARGET, files.env(6), DatabaseOptions.defaults())) {
-            return helper.rows(opened.confirmedVersion());
-        }
+    private static List<Path> filesIn(BackupFixture source, String folder) {
+        return source.files.list(REPOSITORY.resolve(folder));
     }
 
-    @Test
-    void backupIsDurableAndExcludesLaterCommits() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
-        TestDatabase db = database(files);
-        long csn = db.database.confirmedVersion().csn();
-        BackupResult result = backup(db);
-        assertEquals(TARGET, result.directory());
-        assertEquals(csn, result.csn());
-        db.load(4, 40);
-        assertEquals(ROWS, readBackup(files.crash(3)), "the backup is durable and excludes later commits");
-        assertEquals(4, db.rows().size());
-        db.close();
+    private static void flip(SimulatedFileSystem files, Path file, int offset) {
+        byte[] bytes = files.contents(file);
+        bytes[Math.floorMod(offset, bytes.length)] ^= 1;
+        files.setContents(file, bytes);
     }
 
-    @Test
-    void backupIsWritableWhileSourceIsOpen() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
-        TestDatabase db = database(files);
-        backup(db);
-        try (TestDatabase source = db) {
-            try (Database opened = Database.open(TARGET, files.env(2), DatabaseOptions.defaults())) {
-                Transaction transaction = opened.begin(IsolationLevel.READ_COMMITTED, false);
-                source.insert(transaction, 9, 90L);
-                transaction.commit();
-                assertThrows(TarnException.class, () -> {
-                    Transaction duplicate = opened.begin(IsolationLevel.READ_COMMITTED, false);
-                    source.insert(duplicate, 10, 90L);
-                    duplicate.commit();
-                });
-            }
-            Map<Long, Object> expected = new TreeMap<>(ROWS);
-            expected.put(9L, 90L);
-            assertEquals(expected, readBackup(files));
-        }
-    }
-
-    @Test
-    void backupAfterPowerFailureIsCompleteOrRejected() {
-        boolean finished = false;
-        for (long cut = 0; !finished; cut++) {
-            SimulatedFileSystem files = new SimulatedFileSystem();
-            boolean succeeded = false;
-            try (TestDatabase db = database(files)) {
-                long cutAt = files.changes() + cut;
-                files.cutPowerAt(cutAt);
-                backup(db);
-                succeeded = true;
-                finished = files.changes() <= cutAt;
-            } catch (TarnException e) {
-                assertEquals(ErrorCode.IO_ERROR, e.code());
-            }
-            for (long seed = 0; seed < 4; seed++) {
-                checkAfterCrash(files.crash(seed), succeeded, "crash point " + cut + ", seed " + seed);
-            }
-            checkAfterCrash(files.kill(), succeeded, "crash point " + cut + ", killed");
-        }
-    }
-
-    private static void checkAfterCrash(SimulatedFileSystem files, boolean succeeded, String context) {
-        boolean started =
-                files.isDirectory(TARGET) && !files.list(TARGET).stream().allMatch(p -> p.endsWith("tarn.lock"));
-        if (!started) {
-            assertTrue(!succeeded, context + ": a successful backup is missing");
-            return;
-        }
-        try {
-            Database.open(TARGET, files.env(9), DatabaseOptions.defaults()).close();
-        } catch (TarnException e) {
-            assertEquals(ErrorCode.CANNOT_CONNECT, e.code(), context + ": " + e);
-            assertTrue(e.toString().contains("backup is incomplete"), e::toString);
-            assertTrue(!succeeded, context);
-            return;
-        }
-        assertEquals(ROWS, readBackup(files), context);
-    }
-
-    @Test
-    void failedBackupCannotBeOpenedAndCanBeRetried() {
-        for (int writesBeforeFault = 0; writesBeforeFault < 12; writesBeforeFault++) {
-            SimulatedFileSystem files = new SimulatedFileSystem();
-            try (TestDatabase db = database(files)) {
-                files.fail(Operation.WRITE, "/backups/**", writesBeforeFault, 1, Fault.DISK_FULL);
-                BackupResult result;
-                try {
-                    result = backup(db);
-                } catch (TarnException e) {
-                    assertEquals(ErrorCode.DISK_FULL, e.code());
-                    TarnException rejected = assertThrows(
-                            TarnException.class, () -> Database.open(TARGET, files.env(1), DatabaseOptions.defaults()));
-                    assertEquals(ErrorCode.CANNOT_CONNECT, rejected.code());
-                    result = backup(db);
+    @ParameterizedTest
+    @EnumSource(TestStorage.class)
+    void restoresEveryCommitByCsnAndTime(TestStorage storage) {
+        try (BackupFixture source = archiving(1, storage.options())) {
+            Map<Long, Long> times = new TreeMap<>();
+            for (int i = 0; i < 12; i++) {
+                source.write(i == 7 ? 300 : 3, 400);
+                times.put(source.csn(), DateTimes.toMicros(source.db.scheduler.now()));
+                if (i == 3) {
+                    source.db.startBuild("I", true);
+                } else if (i == 8) {
+                    source.backUp(null);
                 }
-                files.clearFaults();
-                assertEquals(db.database.confirmedVersion().csn(), result.csn());
-                assertEquals(ROWS, readBackup(files));
+            }
+            source.write(1, 400);
+            source.pass(10);
+            times.forEach((csn, micros) -> {
+                assertEquals(csn, source.restore(new RecoveryTarget(1L, csn, null)));
+                assertEquals(source.expected(csn), source.expected(source.restore(new RecoveryTarget(null, null, micros))));
+            });
+            assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
+            assertEquals(List.of(), source.check());
+            ErrorCode unreachable = ErrorCode.RECOVERY_TARGET_UNREACHABLE;
+            assertFails(unreachable, "precedes backup 1", () -> source.restore(atCsn(1)));
+            String last = "last reachable commit is CSN " + source.csn() + " at";
+            assertFails(unreachable, last, () -> source.restore(atCsn(source.csn() + 1)));
+            assertFails(unreachable, last, () -> source.restore(new RecoveryTarget(null, null, Long.MAX_VALUE)));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MEMORY", "LSM"})
+    void unchangedDataIsNotCopiedAgain(TestStorage storage) {
+        try (BackupFixture source = new BackupFixture(1, storage.options())) {
+            source.write(1500, 1 << 20);
+            source.pass(1);
+            BackupInfo full = source.backUp(null);
+            assertTrue(full.copiedBytes() > 0 && full.copiedBytes() == full.sizeBytes(), full::toString);
+            assertEquals(0, source.backUp(null).copiedBytes());
+            source.write(15, 1 << 20);
+            long copiedBytes = source.backUp(null).copiedBytes();
+            assertTrue(storage == TestStorage.MEMORY || copiedBytes < full.sizeBytes() / 10, "copied " + copiedBytes);
+            assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
+        }
+    }
+
+    @Test
+    void retentionKeepsWhatThePeriodNeeds() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            for (int i = 0; i < 4; i++) {
+                source.write(40, 60);
+                source.pass(99);
+                source.backUp(null);
+            }
+            source.backUp(new RetentionPolicy(1, Duration.ofSeconds(150)));
+            assertEquals(List.of(3L, 4L, 5L, 6L), source.list().stream().map(BackupInfo::id).toList());
+            assertEquals(source.csn(), source.restore(new RecoveryTarget(3L, null, null)));
+            BackupInfo last = source.backUp(new RetentionPolicy(1, null));
+            assertEquals(List.of(last), source.list());
+            assertEquals(List.of(), filesIn(source, "archive"));
+            assertEquals(
+                    last.sizeBytes(),
+                    filesIn(source, "runs").stream().mapToLong(run -> source.files.contents(run).length).sum());
+            assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
+        }
+    }
+
+    @Test
+    void failingArchiveIsVisibleAndLosesNothing() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.pass(10);
+            long archivedCsn = source.csn();
+            source.files.fail(Operation.WRITE, "/backups/**", 0, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+            for (int i = 0; i < 5; i++) {
+                source.write(10, 60);
+                source.checkpoint();
+            }
+            source.pass(10);
+            assertNotNull(source.archiver().lastError());
+            assertEquals(archivedCsn, source.archiver().archivedCsn());
+            assertTrue(source.archiver().pendingBytes() > 0);
+            try (BackupFixture reopened = source.reopen(source.files.crash(1))) {
+                reopened.pass(10);
+                assertNull(reopened.archiver().lastError());
+                assertEquals(0, reopened.archiver().pendingBytes());
+                assertEquals(source.csn(), reopened.restore(RecoveryTarget.LATEST));
             }
         }
     }
 
     @Test
-    void rejectsNonEmptyTarget() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
-        try (TestDatabase db = database(files)) {
-            backup(db);
-            List<Path> before = files.allFiles();
-            TarnException e = assertThrows(TarnException.class, () -> backup(db));
-            assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, e.code());
-            TarnException ownDirectory = assertThrows(
-                    TarnException.class, () -> db.database.backup(TestDatabase.DIRECTORY, Cancellation.never()));
-            assertEquals(ErrorCode.BACKUP_TARGET_NOT_EMPTY, ownDirectory.code());
-            assertEquals(before, files.allFiles());
-            assertEquals(ROWS, readBackup(files));
+    void checkpointKeepsRecordsThatCannotBeSealed() {
+        try (BackupFixture source = archiving(1, TestStorage.MEMORY.options())) {
+            source.files.fail(Operation.WRITE, "/db/archive/**", 0, SimulatedFileSystem.ALWAYS, Fault.DISK_FULL);
+            source.write(10, 60);
+            assertFails(ErrorCode.DISK_FULL, "archive", source::checkpoint);
+            source.files.clearFaults();
+            source.run(source.db.database::close);
+            assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
+        }
+    }
+
+    @Test
+    void gapOrDamageNamesLastReachableCommit() {
+        try (BackupFixture source = archiving(1, TestStorage.MEMORY.options())) {
+            for (int i = 0; i < 3; i++) {
+                source.pass(10);
+                source.write(3, 60);
+            }
+            source.pass(10);
+            long reachableCsn = source.csn() - 2;
+            Path middle = filesIn(source, "archive").stream()
+                    .filter(file -> String.valueOf(file.getFileName()).startsWith(reachableCsn + "."))
+                    .findFirst()
+                    .orElseThrow();
+            byte[] intact = source.files.contents(middle);
+            String last = "; the last reachable commit is CSN " + reachableCsn + " at";
+            Executable restore = () -> source.restore(RecoveryTarget.LATEST);
+            for (int offset = 0; offset < intact.length; offset += 3) {
+                flip(source.files, middle, offset);
+                assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "damaged" + last, restore);
+                source.files.setContents(middle, Arrays.copyOf(intact, offset));
+                assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "damaged" + last, restore);
+                source.files.setContents(middle, intact);
+            }
+            source.files.delete(middle);
+            assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "gap" + last, restore);
+            assertEquals(List.of("archive"), source.check());
+            assertEquals(reachableCsn, source.restore(atCsn(reachableCsn)));
+        }
+    }
+
+    @Test
+    void damagedBackupIsReportedAndReplaced() {
+        try (BackupFixture source = new BackupFixture(1, LSM)) {
+            source.write(200, 400);
+            source.backUp(null);
+            Path run = filesIn(source, "runs").get(0);
+            flip(source.files, run, 40);
+            assertEquals(List.of("backup 1"), source.check());
+            assertFails(ErrorCode.FILE_CORRUPTED, "runs/", () -> source.restore(RecoveryTarget.LATEST));
+            source.files.delete(run);
+            source.backUp(null);
+            assertEquals(List.of(), source.check());
+            flip(source.files, filesIn(source, "backups").get(1), 30);
+            assertEquals(List.of("backup 2"), source.check());
+            assertEquals(-1, source.list().get(1).sizeBytes());
+            assertEquals(source.csn(), source.restore(new RecoveryTarget(1L, null, null)));
+        }
+    }
+
+    @Test
+    void doesNotBackUpDamagedRun() {
+        try (BackupFixture source = new BackupFixture(1, LSM)) {
+            source.write(200, 400);
+            source.checkpoint();
+            source.files.allFiles().stream()
+                    .filter(file -> file.toString().endsWith(".run"))
+                    .forEach(run -> flip(source.files, run, 40));
+            assertFails(ErrorCode.FILE_CORRUPTED, "checksum", () -> source.backUp(null));
+            assertEquals(List.of(), source.list());
+        }
+    }
+
+    @Test
+    void followsNewestHistoryWhenCsnsAreReused() {
+        DatabaseOptions unsynced = TestStorage.MEMORY.options().withSync(new SyncPolicy(Durability.OFF, 1));
+        int diverged = 0;
+        for (long seed = 0; seed < 6; seed++) {
+            try (BackupFixture source = archiving(seed, unsynced)) {
+                source.checkpoint();
+                for (int i = 0; i < 8; i++) {
+                    source.write(5, 60);
+                    source.pass(i % 3 * 5);
+                }
+                source.pass(10);
+                source.backUp(null);
+                try (BackupFixture reopened = source.reopen(source.files.crash(seed))) {
+                    boolean lostCommits = reopened.csn() < source.csn();
+                    for (int i = 0; i < 2 + 10 * (seed % 2); i++) {
+                        reopened.write(5, 60);
+                    }
+                    reopened.pass(10);
+                    assertEquals(reopened.csn(), reopened.restore(new RecoveryTarget(1L, null, null)));
+                    if (lostCommits) {
+                        diverged++;
+                        assertFails(
+                                ErrorCode.RECOVERY_TARGET_UNREACHABLE, "gap", () -> reopened.restore(RecoveryTarget.LATEST));
+                    }
+                }
+            }
+        }
+        assertTrue(diverged > 1, "power failures must lose commits");
+    }
+
+    @Test
+    void repositoryHasOneOwnerAndOneWriter() {
+        try (BackupFixture source = archiving(1, LSM);
+                Database other = Database.openInMemory("other", source.files.env(1), DatabaseOptions.defaults())) {
+            assertFails(ErrorCode.BACKUP_TARGET_NOT_EMPTY, "another database", () -> other.backups()
+                    .create(LOCATION, null, ALL, Cancellation.never()));
+            assertFails(ErrorCode.BACKUP_TARGET_NOT_EMPTY, "not empty", () -> other.backups()
+                    .create(new BackupLocation(TestDatabase.DIRECTORY.toString(), null), null, ALL, Cancellation.never()));
+            Path lock = REPOSITORY.resolve("locks/peer");
+            source.files.open(lock, OpenMode.CREATE).close();
+            source.files.setContents(
+                    lock, new ByteWriter().putLong(source.db.scheduler.now().getEpochSecond()).toBytes());
+            assertFails(ErrorCode.BACKUP_IN_PROGRESS, "another node", () -> source.backUp(null));
+            source.pass(20 * 60);
+            assertEquals(2, source.backUp(null).id());
+        }
+    }
+
+    /** Cuts the power during commits, archiving, checkpoints, backups and their expiry. */
+    @ParameterizedTest
+    @EnumSource(names = {"MEMORY", "LSM"})
+    void survivesPowerFailureAndKill(TestStorage storage) {
+        for (long cut = 0; ; cut += STRIDE) {
+            try (BackupFixture source = archiving(1, storage.options())) {
+                long cutAt = source.files.changes() + cut;
+                source.files.cutPowerAt(cutAt);
+                long lastBackup = runUntilFailure(source);
+                if (source.files.changes() <= cutAt) {
+                    return;
+                }
+                checkImage(source.reopen(source.files.crash(cut)), lastBackup);
+                checkImage(source.reopen(source.files.kill()), lastBackup);
+            }
+        }
+    }
+
+    /** Returns the ID of the last backup that succeeded. */
+    private static long runUntilFailure(BackupFixture source) {
+        long lastBackup = 1;
+        try {
+            for (int i = 0; i < 3; i++) {
+                source.write(i == 0 ? 500 : 4, 2000);
+                source.pass(10);
+                source.write(4, 2000);
+                lastBackup = source.backUp(new RetentionPolicy(2, null)).id();
+                source.checkpoint();
+            }
+        } catch (TarnException e) {
+            assertNotEquals(ErrorCode.INTERNAL_ERROR, e.code(), e::toString);
+        }
+        return lastBackup;
+    }
+
+    private static void checkImage(BackupFixture image, long lastBackup) {
+        try (image) {
+            List<BackupInfo> backups = image.list();
+            assertTrue(backups.get(backups.size() - 1).id() >= lastBackup, "a completed backup is missing");
+            image.write(2, 2000);
+            image.pass(10);
+            assertEquals(List.of(), image.check());
+            for (BackupInfo backup : backups) {
+                assertEquals(backup.point().csn(), image.restore(atCsn(backup.point().csn())));
+            }
+            assertEquals(image.csn(), image.restore(new RecoveryTarget(backups.get(0).id(), null, null)));
+            image.backUp(new RetentionPolicy(1, null));
+            try (BackupFixture again = image.reopen(image.files.crash(lastBackup))) {
+                assertEquals(image.csn(), again.restore(RecoveryTarget.LATEST));
+            }
+        }
+    }
+
+    @Test
+    void interruptedRestoreIsCompleteOrRejected() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.write(300, 400);
+            source.pass(10);
+            Path target = BackupFixture.newDirectory();
+            boolean succeeded = false;
+            for (long cut = 0; !succeeded; cut++) {
+                SimulatedFileSystem files = source.files.kill();
+                files.cutPowerAt(files.changes() + cut);
+                try (Database tool = Database.openInMemory("tool", files.env(1), DatabaseOptions.defaults())) {
+                    tool.backups().restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                    succeeded = true;
+                } catch (TarnException e) {
+                    assertEquals(ErrorCode.IO_ERROR, e.code());
+                }
+                for (SimulatedFileSystem image : List.of(files.crash(cut), files.crash(~cut), files.kill())) {
+                    if (succeeded || image.exists(target.resolve("tarn.identity"))) {
+                        assertEquals(source.expected(source.csn()), BackupFixture.read(image, target));
+                    } else if (!image.list(target).stream().allMatch(path -> path.endsWith("tarn.lock"))) {
+                        assertFails(ErrorCode.CANNOT_CONNECT, "incomplete", () -> Database.open(target, image.env(1), LSM));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Each node has its own file system here, so that the test sees what each one archives. */
+    @Test
+    void everyClusterNodeArchivesCommittedRecords() {
+        try (SimulatedCluster cluster = new SimulatedCluster(LSM.withExternalAccess(ALL), BuildOptions.DEFAULT)) {
+            cluster.write((db, transaction) -> BackupFixture.setArchive(transaction, REPOSITORY.toString()));
+            cluster.nodes.forEach(node -> node.db.database.backups().create(LOCATION, null, ALL, Cancellation.never()));
+            Map<Long, Object> expected = new TreeMap<>();
+            for (long key = 0; key < 6; key++) {
+                long a = key;
+                cluster.write((db, transaction) -> db.insert(transaction, a, a));
+                expected.put(a, a);
+                int next = (int) (key + 1) % 3;
+                SimulatedCluster.Commit lost = cluster.leader().insert(100 + key, 0);
+                cluster.append();
+                cluster.truncate();
+                cluster.elect(next);
+                cluster.replicate();
+                assertEquals(ErrorCode.OUTCOME_UNKNOWN, lost.error());
+                cluster.leader().run(cluster.leader().replica()::checkpoint);
+                cluster.crash((next + 1) % 3, key);
+            }
+            cluster.assertRows(expected);
+            for (SimulatedCluster.Node node : cluster.nodes) {
+                node.run(node.replica()::checkpoint);
+                Path target = BackupFixture.newDirectory();
+                node.db.database.backups().restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                assertEquals(expected, BackupFixture.read(TestDatabase.withTemporaryDirectory(node.files), target));
+            }
         }
     }
 }

@@ -44,6 +44,9 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.backup.Backups;
+import org.tarndb.txn.backup.CommitPoint;
+import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -53,6 +56,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /**
  * Runs online builds on a parent and a child table under a seeded random workload: DML with referential actions, DDL,
@@ -276,11 +280,13 @@ class BuildMixedWorkloadTest {
 
         private void backup() {
             DatabaseVersion confirmed = db.database.confirmedVersion();
-            Path target = Path.of("/backup" + backups++).toAbsolutePath();
+            Path target = Path.of("/restored" + backups++).toAbsolutePath();
             trace.add("backup of " + confirmed.csn());
-            assertEquals(
-                    confirmed.csn(),
-                    db.database.backup(target, Cancellation.never()).csn());
+            Backups service = db.database.backups();
+            service.create(BackupFixture.LOCATION, new RetentionPolicy(1, null), BackupFixture.ALL, Cancellation.never());
+            CommitPoint restored = service.restore(
+                    BackupFixture.LOCATION, RecoveryTarget.LATEST, target.toString(), BackupFixture.ALL, Cancellation.never());
+            assertEquals(confirmed.csn(), restored.csn());
             try (DeterministicScheduler other = new DeterministicScheduler(1)) {
                 Env env = new Env(files, other, other, other, Entropy.system());
                 Database opened = Database.open(target, env, DatabaseOptions.defaults());

@@ -112,8 +112,9 @@ class ClusterTest {
         cluster.run(follower, "ALTER INDEX slow SET (max_rows_per_second = DEFAULT)");
         awaitBuildOnAllNodes(follower, "is_built = 'YES'");
         assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
-        cluster.run(follower, "BACKUP TO '" + directory.resolve("copy") + "'");
-        once(cluster.url("copy"), "DELETE FROM t");
+        Path backups = directory.resolve("backups");
+        cluster.run(follower, "SET DATABASE archive '" + backups + "'");
+        cluster.run(leader, "BACKUP TO '" + backups + "'");
         for (String node : List.of("a", "b", "c")) {
             cluster.stop(node);
             assertRejected(node, "", "member of cluster");
@@ -128,6 +129,10 @@ class ClusterTest {
                             node,
                             "SELECT count(DISTINCT id) || ' ' || count(DISTINCT txn) FROM t WHERE tarn_transaction_status(txn) = 'committed'"));
         }
+        cluster.stop("a"); // Uploads the remaining records.
+        cluster.run("b", "RESTORE FROM '" + backups + "' TO '" + directory.resolve("copy") + "'");
+        assertEquals("4", once(cluster.url("copy"), "SELECT count(DISTINCT id) FROM t"));
+        once(cluster.url("copy"), "DELETE FROM t");
     }
 
     @Test

@@ -294,7 +294,19 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitBackup(TarnParser.BackupContext context) {
-        return new Backup(LiteralBuilder.unquote(context.STRING()), source.position(context));
+        Backup.Kind kind = switch (context.getStart().getType()) {
+            case TarnParser.BACKUP -> Backup.Kind.BACKUP_TO;
+            case TarnParser.SHOW -> Backup.Kind.SHOW_BACKUPS_FROM;
+            case TarnParser.CHECK -> Backup.Kind.CHECK_BACKUPS_FROM;
+            default -> Backup.Kind.RESTORE_FROM;
+        };
+        return new Backup(
+                kind,
+                LiteralBuilder.unquote(context.STRING(0)),
+                context.retention() == null ? null : retention(context.retention()),
+                context.STRING(1) == null ? null : LiteralBuilder.unquote(context.STRING(1)),
+                options(context.optionList()),
+                source.position(context));
     }
 
     @Override
@@ -304,7 +316,10 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
                 .map(keyword -> keyword.getText().toUpperCase(Locale.ROOT))
                 .collect(Collectors.joining("_"));
         QualifiedName name = context.qualifiedName() == null ? null : builders.names.qualified(context.qualifiedName());
-        return new ShowCatalog(ShowCatalog.Kind.valueOf(keywords), name, source.position(context));
+        List<QualifiedName> tables = context.selectedTables() == null
+                ? List.of()
+                : context.selectedTables().qualifiedName().stream().map(builders.names::qualified).toList();
+        return new ShowCatalog(ShowCatalog.Kind.valueOf(keywords), name, tables, source.position(context));
     }
 
     @Override

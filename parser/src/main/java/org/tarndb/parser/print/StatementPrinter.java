@@ -595,12 +595,22 @@ final class StatementPrinter implements StatementVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitBackup(Backup node) {
-        return out.add("BACKUP TO ").string(node.directory());
+        out.add(node.kind().name().replace('_', ' ') + " ").string(node.location());
+        if (node.retain() != null) {
+            retain(node.retain());
+        }
+        if (node.directory() != null) {
+            out.add(" TO ").string(node.directory());
+        }
+        return with(node.options());
     }
 
     @Override
     public SqlBuffer visitShowCatalog(ShowCatalog node) {
         out.add(node.kind().sql());
+        for (int i = 0; i < node.tables().size(); i++) {
+            out.add(i == 0 ? " FOR TABLE " : ", ").name(node.tables().get(i));
+        }
         return node.name() == null ? out : out.add(" ").name(node.name());
     }
 

@@ -2,7 +2,6 @@ package org.tarndb.planner.command;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +10,6 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Commit;
@@ -48,15 +46,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.recovery.BackupResult;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 
 /** Planner for transaction control, session and maintenance statements. Stateless and thread-safe. */
 public final class CommandPlanner {
-    private static final List<ResultColumn> BACKUP_COLUMNS =
-            List.of(ListRows.text("directory"), ListRows.number("csn"), ListRows.number("bytes"));
     private static final List<ResultColumn> CHECK_TABLE_COLUMNS = List.of(
             ListRows.text("status"), ListRows.text("object"), ListRows.number("entries"), ListRows.text("detail"));
 
@@ -88,9 +83,6 @@ public final class CommandPlanner {
         }
         if (statement instanceof Checkpoint) {
             return Command.of("CHECKPOINT", session -> session.database().checkpoint());
-        }
-        if (statement instanceof Backup node) {
-            return backup(node);
         }
         if (statement instanceof Shutdown) {
             return Command.of("SHUTDOWN", SessionControl::shutdown);
@@ -251,18 +243,5 @@ public final class CommandPlanner {
                 nameNode,
                 ErrorCode.WRONG_OBJECT_TYPE,
                 "constraint \"" + name.name() + "\" of table \"" + table.name() + "\" is not deferrable");
-    }
-
-    /** Copies the latest confirmed version to a directory and returns one summary row. */
-    private static CommandPlan backup(Backup node) {
-        return Command.withResult("BACKUP", BACKUP_COLUMNS, session -> {
-            Path directory = session.context()
-                    .externalAccess()
-                    .directoryToWrite(node.directory(), session.database().env().files());
-            BackupResult result = session.database().backup(directory, session.cancellation());
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            rows.add(new @Nullable Object[] {result.directory().toString(), result.csn(), result.sizeBytes()});
-            return new ListRows(BACKUP_COLUMNS, rows);
-        });
     }
 }

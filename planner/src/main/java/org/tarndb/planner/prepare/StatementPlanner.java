@@ -3,6 +3,7 @@ package org.tarndb.planner.prepare;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
@@ -30,6 +31,7 @@ import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.EnumCommands;
 import org.tarndb.planner.command.show.ShowCatalogPlan;
+import org.tarndb.planner.command.snapshot.BackupPlanner;
 import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -82,6 +84,9 @@ public final class StatementPlanner {
         }
         if (statement instanceof ShowCatalog node) {
             return new ShowCatalogPlan(node, searchPath, database);
+        }
+        if (statement instanceof Backup node) {
+            return BackupPlanner.plan(node);
         }
         StatementPlan command = CommandPlanner.plan(statement);
         if (command == null) {

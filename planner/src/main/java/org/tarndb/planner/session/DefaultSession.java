@@ -404,7 +404,7 @@ public final class DefaultSession implements Session {
             return false;
         }
         if (plan instanceof CommandPlan) {
-            return prepared.parsed().statement() instanceof Backup;
+            return prepared.parsed().statement() instanceof Backup backup && backup.kind() == Backup.Kind.BACKUP_TO;
         }
         return plan instanceof QueryPlan ? prepared.parsed().readsReplicatedData() : database.isLeader();
     }

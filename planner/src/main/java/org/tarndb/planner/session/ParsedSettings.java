@@ -51,7 +51,7 @@ record ParsedSettings(
     static ParsedSettings of(ConnectionSettings settings) {
         if (settings.isSet(ConnectionProperty.TEMPLATE) && !settings.isInMemory()) {
             throw new TarnException(ErrorCode.INVALID_PROPERTY, "only an in-memory database can have a template")
-                    .withHint("Use BACKUP to copy a database to a directory.");
+                    .withHint("Use BACKUP and RESTORE to copy a database to a directory.");
         }
 
         DatabaseOptions options = DatabaseOptions.defaults()

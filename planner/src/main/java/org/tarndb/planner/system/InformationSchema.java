@@ -45,6 +45,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
+import org.tarndb.txn.backup.Archiver;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.history.HistoryStatus;
 
 /**
@@ -510,15 +512,22 @@ public final class InformationSchema {
                 bigint("journal_bytes"),
                 bigint("journal_records"),
                 bigint("journal_forces"),
-                text("checkpoint_error"));
+                text("checkpoint_error"),
+                bigint("backup_bytes_done"),
+                bigint("backup_bytes_total"),
+                bigint("archived_csn"),
+                bigint("archive_pending_bytes"),
+                text("archive_error"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
-                rows.add(statusRow(database.status()));
+                rows.add(statusRow(database.status(), database.backups()));
             }
         });
     }
 
-    private static @Nullable Object[] statusRow(DatabaseStatus status) {
+    private static @Nullable Object[] statusRow(DatabaseStatus status, Backups backups) {
+        Archiver archiver = backups.archiver();
+        TarnException archiveError = archiver == null ? null : archiver.lastError();
         HistoryStatus history = status.history();
         TarnException checkpointError = status.checkpointError();
         boolean empty = history.versions() == 0;
@@ -538,6 +547,11 @@ public final class InformationSchema {
                 status.journalBytes(),
                 status.journal().records(),
                 status.journal().forces(),
-                checkpointError == null ? null : checkpointError.primaryMessage());
+                checkpointError == null ? null : checkpointError.primaryMessage(),
+                backups.doneBytes(),
+                backups.totalBytes(),
+                archiver == null ? null : archiver.archivedCsn(),
+                archiver == null ? 0L : archiver.pendingBytes(),
+                archiveError == null ? null : archiveError.primaryMessage());
     }
 }

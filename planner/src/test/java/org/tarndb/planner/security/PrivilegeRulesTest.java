@@ -121,6 +121,10 @@ class PrivilegeRulesTest {
             SET DATABASE retention '1 hour'
             CHECKPOINT
             BACKUP TO 'target/denied'
+            SHOW BACKUPS FROM 'target/denied'
+            CHECK BACKUPS FROM 'target/denied'
+            RESTORE FROM 'target/denied' TO 'target/restored'
+            SHOW CREATE DATABASE FOR TABLE t
             SHUTDOWN
             PUBLISH TABLE t TO 'target/denied'
             CREATE PUBLICATION p FOR TABLE t TO 'target/denied'

@@ -98,7 +98,8 @@ class IndexKindsRecoveryTest {
         withDatabase(database, client -> {
             client.run("UPDATE t SET status = 'done' WHERE status = 'open' AND id > 3");
             client.run("UPDATE t SET status = 'open' WHERE id = 2");
-            client.run("BACKUP TO '" + backup.toUri().getPath() + "'");
+            client.run("BACKUP TO '" + backup + "s'");
+            client.run("RESTORE FROM '" + backup + "s' TO '" + backup + "'");
             client.run("DELETE FROM t WHERE id = 1");
         });
         verifyFiles(backup);

@@ -254,6 +254,12 @@ public final class Catalog {
         return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments, access);
     }
 
+    /** Returns the catalog for a copy of the database, which must not write to the archive of the original. */
+    public Catalog withoutArchive() {
+        return withProperty(DatabaseProperty.ARCHIVE.name(), null)
+                .withProperty(DatabaseProperty.ARCHIVE_OBJECT_STORE.name(), null);
+    }
+
     /** Returns the publications by name. */
     public SortedMap<String, PublicationDef> publications() {
         return publications;

@@ -11,6 +11,20 @@ public enum DatabaseProperty {
         public String validate(String text) {
             return OptionValues.requireDuration(name(), text);
         }
+    },
+
+    /** The backup repository that receives the journal records. Archiving is off without it. */
+    ARCHIVE,
+
+    /** The name of the object store that holds the archive. */
+    ARCHIVE_OBJECT_STORE,
+
+    /** How often new journal records are archived, as a day-time interval. */
+    ARCHIVE_INTERVAL {
+        @Override
+        public String validate(String text) {
+            return OptionValues.requireDuration(name(), text);
+        }
     };
 
     /**
@@ -18,7 +32,9 @@ public enum DatabaseProperty {
      *
      * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
      */
-    public abstract String validate(String text);
+    public String validate(String text) {
+        return text;
+    }
 
     /**
      * Looks up a property, ignoring case.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import net.jpountz.xxhash.XXHash64;
 import net.jpountz.xxhash.XXHashFactory;
@@ -64,6 +65,12 @@ public final class TableCheck {
             return List.of(new CheckResult("table has no row tree", table.name().toString(), 0, ""));
         }
         return new TableCheck(table, version, tableVersion, cancellation).run();
+    }
+
+    /** Checks that every row of a table from the version's catalog satisfies a foreign key. */
+    public static CheckResult checkForeignKey(DatabaseVersion version, TableDef table, ForeignKeyDef key) {
+        SortedStore rows = Objects.requireNonNull(version.table(table.id())).rows();
+        return ReferenceCheck.check(version, table, rows, key, Cancellation.never());
     }
 
     private List<CheckResult> run() {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -15,6 +16,7 @@ import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
@@ -29,7 +31,7 @@ import org.tarndb.storage.version.TableVersion;
 
 /** The contents of a checkpoint manifest, whose format is specified in docs/internals/file-format.md. Thread-safe. */
 public final class Checkpoint {
-    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 2, "checkpoint manifest");
+    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 3, "checkpoint manifest");
 
     private final long sequence;
     private final DatabaseVersion version;
@@ -43,6 +45,11 @@ public final class Checkpoint {
         for (NamedStore named : NamedStore.allOf(version)) {
             runs.addAll(named.store().runs());
         }
+    }
+
+    /** Creates a checkpoint that belongs to no directory. The version must have no frozen memtables. */
+    public static Checkpoint of(DatabaseVersion version, byte[] properties) {
+        return new Checkpoint(0, version, properties);
     }
 
     long sequence() {
@@ -74,10 +81,19 @@ public final class Checkpoint {
         return runs.stream().mapToLong(Run::sizeBytes).sum();
     }
 
+    /** Returns the manifest file. It has two copies of the section, because salvage is impossible without one. */
     byte[] encode(UUID databaseId) {
         ByteWriter out = new ByteWriter();
         out.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
-        out.putVarint(sequence).putVarint(csn()).putBytes(properties).putBytes(CatalogCodec.encode(version.catalog()));
+        write(out.putVarint(sequence));
+        byte[] section = FileSection.encode(SECTION_TYPE, out.toBytes());
+        return ByteBuffer.allocate(2 * section.length).put(section).put(section).array();
+    }
+
+    /** Writes the catalog, the memtables and references to the runs. */
+    public void write(ByteWriter out) {
+        out.putVarint(csn()).putVarint(version.commitMicros());
+        out.putBytes(properties).putBytes(CatalogCodec.encode(version.catalog()));
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             StoreCodec.write(out.putVarint(table.id()), data.rows());
@@ -89,12 +105,10 @@ public final class Checkpoint {
                         .putBytes(Objects.requireNonNullElse(index.cursor().key(), Run.NO_VALUE));
             }
         }
-        return FileSection.encode(SECTION_TYPE, out.toBytes());
     }
 
     static Checkpoint read(FileSystem files, Path path, UUID databaseId, long sequence, RunDirectory directory) {
-        String source = "checkpoint manifest \"" + path + "\"";
-        ByteReader in = new ByteReader(readBody(files, path), source);
+        ByteReader in = new ByteReader(readBody(files, path), nameOf(path));
         UUID owner = new UUID(in.getLong(), in.getLong());
         if (!owner.equals(databaseId)) {
             throw FileErrors.corruptedAt(path, 0, "manifest belongs to database " + owner + ", expected " + databaseId);
@@ -102,24 +116,59 @@ public final class Checkpoint {
         if (in.getVarint() != sequence) {
             throw FileErrors.corruptedAt(path, 0, "sequence number does not match the file name");
         }
+        return read(in, sequence, directory);
+    }
+
+    /** Reads the output of {@link #write}, which must end the input. Does not access the runs. */
+    public static Checkpoint read(ByteReader in, RunDirectory directory) {
+        return read(in, 0, directory);
+    }
+
+    /** Reads whichever copy in a manifest file is intact. Returns null if neither is. */
+    static @Nullable Checkpoint salvage(FileSystem files, Path path, RunDirectory directory) {
+        for (int copy = 0; copy < 2; copy++) {
+            try (FileHandle file = files.open(path, OpenMode.READ)) {
+                // The first copy does not depend on the file size, so it survives a truncation.
+                int length = copy == 0 ? FileSection.storedLength(file) : copyBytes(file);
+                ByteReader in = new ByteReader(
+                        FileSection.readBody(SECTION_TYPE, path, file, (long) copy * length, length), nameOf(path));
+                in.getLong();
+                in.getLong();
+                return read(in, in.getVarint(), directory);
+            } catch (TarnException e) {
+                FileErrors.requireDamage(e);
+            }
+        }
+        return null;
+    }
+
+    private static String nameOf(Path path) {
+        return "checkpoint manifest \"" + path + "\"";
+    }
+
+    private static int copyBytes(FileHandle file) {
+        return (int) Math.min((file.size() + 1) / 2, Integer.MAX_VALUE - 8);
+    }
+
+    private static Checkpoint read(ByteReader in, long sequence, RunDirectory directory) {
         long csn = in.getVarint();
+        long commitMicros = in.getVarint();
         byte[] properties = in.getBytes();
         DatabaseVersion version =
-                DatabaseVersion.empty().withCatalog(CatalogCodec.decode(in.getBytes(), "catalog in " + source));
+                DatabaseVersion.empty().withCatalog(CatalogCodec.decode(in.getBytes(), "catalog at CSN " + csn));
         for (int i = version.catalog().tables().size(); i > 0; i--) {
             version = version.withTable(in.getVarint(), readTable(in, directory));
         }
         in.requireEnd();
-        return new Checkpoint(sequence, version.withCsn(csn), properties);
+        return new Checkpoint(sequence, version.withCommit(csn, commitMicros), properties);
     }
 
     private static byte[] readBody(FileSystem files, Path path) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
-            int length = (int) Math.min(file.size(), Integer.MAX_VALUE - 8);
-            ByteBuffer body = FileSection.body(FileSection.read(SECTION_TYPE, path, file, 0, length));
-            byte[] bytes = new byte[body.remaining()];
-            body.get(bytes);
-            return bytes;
+            int length = copyBytes(file);
+            byte[] body = FileSection.readBody(SECTION_TYPE, path, file, 0, length);
+            FileSection.read(SECTION_TYPE, path, file, length, length);
+            return body;
         }
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.storage.checkpoint;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -73,6 +75,15 @@ public final class CheckpointStore {
             store.readLatest(sequence, runs);
         }
         return store;
+    }
+
+    /** Returns the newest checkpoint whose manifest is readable, even if its runs are not. Modifies nothing. */
+    public static Optional<Checkpoint> salvage(FileSystem files, RunDirectory runs) {
+        return files.list(runs.path()).stream()
+                .filter(path -> MANIFEST.matcher(nameOf(path)).matches())
+                .sorted(Comparator.reverseOrder())
+                .flatMap(path -> Stream.ofNullable(Checkpoint.salvage(files, path, runs)))
+                .findFirst();
     }
 
     private void readLatest(long sequence, RunDirectory runs) {

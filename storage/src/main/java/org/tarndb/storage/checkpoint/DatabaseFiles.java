@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.FileSystem;
@@ -22,10 +22,11 @@ import org.tarndb.storage.journal.JournalFiles;
  *   tarn.identity    database ID and format version; written last during creation
  *   tarn.lock        locked while the database is open; names the owning process
  *   tarn.opens       number of times the database has been opened
- *   tarn.unfinished  marks a backup in progress
+ *   tarn.unfinished  marks a restore or salvage in progress
  *   tarn.watermark   durable end of the journal
  *   journal/         journal segments
  *   checkpoint/      manifests and runs
+ *   archive/         journal records that await upload to the archive
  *   tmp/             temporary files, deleted at startup
  * </pre>
  */
@@ -114,16 +115,37 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     /**
+     * Opens a database directory that may be damaged or read-only, without modifying it. The database ID is not read.
+     *
+     * @throws TarnException CANNOT_CONNECT if there is no database, or DATABASE_IN_USE
+     */
+    public static DatabaseFiles openDamaged(FileSystem files, Path path) {
+        Path directory = path.toAbsolutePath().normalize();
+        if (!files.isDirectory(directory.resolve(CHECKPOINT_NAME))
+                && !files.isDirectory(directory.resolve(JOURNAL_NAME))) {
+            throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
+        }
+        FileLease lease = () -> {};
+        try {
+            if (files.exists(directory.resolve(LOCK_NAME))) {
+                lease = files.lock(directory.resolve(LOCK_NAME), "");
+            }
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e); // A read-only volume cannot be locked.
+        }
+        return new DatabaseFiles(directory, new UUID(0, 0), lease);
+    }
+
+    /**
      * Creates a new database that is populated by a callback. The database is durable on return. {@link #open} rejects
      * a directory left by a failed or interrupted call.
      *
      * @param path a nonexistent or empty directory
-     * @param csn the CSN of the contents, after which the new journal starts
-     * @param checkpointWriter the callback, which must write a checkpoint
+     * @param checkpointWriter the callback, which must write a checkpoint and return its CSN
      * @return the absolute path of the directory
      * @throws TarnException BACKUP_TARGET_NOT_EMPTY if the path is in use
      */
-    public static Path createBackup(Env env, Path path, long csn, Consumer<DatabaseFiles> checkpointWriter) {
+    public static Path createCopy(Env env, Path path, ToLongFunction<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         requireEmpty(files, directory);
@@ -131,31 +153,31 @@ public final class DatabaseFiles implements AutoCloseable {
         try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
             requireEmpty(files, directory);
             markUnfinished(files, directory);
-            DatabaseFiles backup = new DatabaseFiles(directory, env.entropy().nextUuid(), lease);
+            DatabaseFiles copy = new DatabaseFiles(directory, env.entropy().nextUuid(), lease);
             try {
-                backup.writeAll(env, csn, checkpointWriter);
+                copy.writeAll(env, checkpointWriter);
             } catch (RuntimeException | Error e) {
-                backup.removeAll(files, e);
+                copy.removeAll(files, e);
                 throw e;
             }
         }
         return directory;
     }
 
-    /** Checks that the target is empty, apart from the remains of a failed backup. */
+    /** Checks that the target is empty, apart from the remains of a failed copy. */
     private static void requireEmpty(FileSystem files, Path directory) {
         boolean empty = !files.exists(directory) || files.isDirectory(directory);
         for (Path entry : files.list(directory)) {
             String name = CheckpointStore.nameOf(entry);
             empty &= name.equals(LOCK_NAME)
                     || name.equals(UNFINISHED_NAME)
-                    || (Set.of(JOURNAL_NAME, CHECKPOINT_NAME).contains(name)
+                    || (Set.of(JOURNAL_NAME, CHECKPOINT_NAME, TEMPORARY_NAME).contains(name)
                             && files.list(entry).isEmpty());
         }
         if (!empty) {
             throw new TarnException(
                             ErrorCode.BACKUP_TARGET_NOT_EMPTY,
-                            "backup target \"" + directory + "\" exists and is not an empty directory")
+                            "target \"" + directory + "\" exists and is not an empty directory")
                     .withHint("Specify an empty directory or a new path.");
         }
     }
@@ -168,18 +190,17 @@ public final class DatabaseFiles implements AutoCloseable {
         files.syncDirectory(directory);
     }
 
-    private void writeAll(Env env, long csn, Consumer<DatabaseFiles> checkpointWriter) {
+    private void writeAll(Env env, ToLongFunction<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         files.createDirectories(journalDirectory());
         files.createDirectories(checkpointDirectory());
-        FileJournal.create(env, journalDirectory(), databaseId, csn);
-        checkpointWriter.accept(this);
+        FileJournal.create(env, journalDirectory(), databaseId, checkpointWriter.applyAsLong(this));
         DatabaseIdentity.create(files, directory, databaseId);
         files.delete(directory.resolve(UNFINISHED_NAME));
         files.syncDirectory(directory);
     }
 
-    /** Cleans up a failed backup. Deletes the identity file first, so that a partial database cannot be opened. */
+    /** Cleans up a failed copy. Deletes the identity file first, so that a partial database cannot be opened. */
     private void removeAll(FileSystem files, Throwable cause) {
         try {
             markUnfinished(files, directory);
@@ -192,6 +213,7 @@ public final class DatabaseFiles implements AutoCloseable {
             files.syncDirectory(directory);
             files.list(journalDirectory()).forEach(files::delete);
             files.list(checkpointDirectory()).forEach(files::delete);
+            files.list(temporaryDirectory()).forEach(files::delete);
         } catch (TarnException e) {
             cause.addSuppressed(e);
         }
@@ -216,8 +238,8 @@ public final class DatabaseFiles implements AutoCloseable {
         if (files.exists(directory.resolve(UNFINISHED_NAME))) {
             throw new TarnException(
                             ErrorCode.CANNOT_CONNECT,
-                            "could not open database \"" + directory + "\": backup is incomplete")
-                    .withHint("Delete the directory and repeat the backup.");
+                            "could not open database \"" + directory + "\": restore or salvage is incomplete")
+                    .withHint("Delete the directory and repeat the operation.");
         }
         for (Path path : files.list(directory)) {
             String name = CheckpointStore.nameOf(path);
@@ -289,6 +311,11 @@ public final class DatabaseFiles implements AutoCloseable {
 
     public Path checkpointDirectory() {
         return directory.resolve(CHECKPOINT_NAME);
+    }
+
+    /** Returns the directory for journal records that await archiving, which may not exist yet. */
+    public Path archiveDirectory() {
+        return directory.resolve("archive");
     }
 
     /** Returns the directory for temporary files, which may not exist yet. */

@@ -15,7 +15,7 @@ import org.tarndb.storage.format.SectionType;
  */
 final class DatabaseIdentity {
     /** Raise the version whenever any stored format changes, so that older databases are rejected unmodified. */
-    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 4, "database identity");
+    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 5, "database identity");
 
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";

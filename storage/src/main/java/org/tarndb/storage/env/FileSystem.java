@@ -84,7 +84,7 @@ public interface FileSystem {
      * Acquires a lock that excludes other processes and other callers in this process. The lock file is created if
      * necessary and is not deleted on release. The lock is released automatically if the process dies.
      *
-     * @param owner a one-line description of the holder for error messages
+     * @param owner a one-line description of the holder for error messages, or empty to leave the file unchanged
      * @throws org.tarndb.storage.error.TarnException DATABASE_IN_USE if the lock is held
      */
     FileLease lock(Path lockFile, String owner);

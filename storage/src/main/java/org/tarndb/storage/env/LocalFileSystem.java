@@ -5,6 +5,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
@@ -24,16 +25,29 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 
 /** The local file system, implemented with JDK calls that are unaffected by interrupts. */
 enum LocalFileSystem implements FileSystem {
     INSTANCE;
 
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+    private static final boolean MAC_OS = System.getProperty("os.name", "").startsWith("Mac");
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     @Override
     public FileHandle open(Path file, OpenMode mode) {
+        return open(file, mode, MAC_OS);
+    }
+
+    /**
+     * Opens a file.
+     *
+     * @param fullSync whether to force the file through a channel. On macOS, only a channel issues F_FULLFSYNC, which
+     *     flushes the drive's cache. An asynchronous channel forces in the calling thread and ignores interrupts.
+     */
+    static FileHandle open(Path file, OpenMode mode, boolean fullSync) {
         try {
             if (mode == OpenMode.CREATE) {
                 Files.createFile(file);
@@ -43,7 +57,18 @@ enum LocalFileSystem implements FileSystem {
                         ? new IOException("not a regular file")
                         : new NoSuchFileException(file.toString());
             }
-            return new LocalFile(file, new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw"));
+            RandomAccessFile opened = new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw");
+            try {
+                return new LocalFile(
+                        file,
+                        opened,
+                        fullSync && mode != OpenMode.READ
+                                ? AsynchronousFileChannel.open(file, StandardOpenOption.WRITE)
+                                : null);
+            } catch (IOException e) {
+                opened.close();
+                throw e;
+            }
         } catch (IOException e) {
             throw IoErrors.of(mode == OpenMode.CREATE ? "create" : "open", file, e);
         }
@@ -239,7 +264,10 @@ enum LocalFileSystem implements FileSystem {
         @GuardedBy("this")
         private final RandomAccessFile file;
 
-        LocalFile(Path path, RandomAccessFile file) {
+        private final @Nullable AsynchronousFileChannel syncChannel;
+
+        LocalFile(Path path, RandomAccessFile file, @Nullable AsynchronousFileChannel syncChannel) {
+            this.syncChannel = syncChannel;
             this.path = path;
             this.file = file;
         }
@@ -275,7 +303,11 @@ enum LocalFileSystem implements FileSystem {
         @Override
         public void force() {
             try {
-                descriptor().sync();
+                if (syncChannel == null) {
+                    descriptor().sync();
+                } else {
+                    syncChannel.force(true);
+                }
             } catch (IOException e) {
                 throw IoErrors.of("sync", path, e);
             }
@@ -308,7 +340,7 @@ enum LocalFileSystem implements FileSystem {
 
         @Override
         public synchronized void close() {
-            try {
+            try (syncChannel) {
                 file.close();
             } catch (IOException e) {
                 throw IoErrors.of("close", path, e);

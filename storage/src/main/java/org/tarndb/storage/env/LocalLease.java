@@ -79,8 +79,10 @@ final class LocalLease implements FileLease {
                 file.close();
                 throw inUse(lockFile, holder);
             }
-            file.setLength(0);
-            file.write((owner + "\n").getBytes(UTF_8));
+            if (!owner.isEmpty()) {
+                file.setLength(0);
+                file.write((owner + "\n").getBytes(UTF_8));
+            }
             return file;
         } catch (OverlappingFileLockException e) {
             // A copy of Tarn in another class loader holds the lock. Leak the file deliberately, because closing it

@@ -162,6 +162,10 @@ public enum ErrorCode {
     BAD_COPY_FILE_FORMAT(1561, "22P04", false),
     BACKUP_TARGET_NOT_EMPTY(1510, "42710", false),
     TOO_MANY_OPEN_FILES(1511, "53000", true),
+    BACKUP_NOT_FOUND(1512, "42704", false),
+    BACKUP_IN_PROGRESS(1513, "55006", true),
+    /** The archive is incomplete or damaged, or ends before the recovery target. */
+    RECOVERY_TARGET_UNREACHABLE(1514, "55000", false),
     /** An application callback threw an exception, which is attached as the cause. */
     LISTENER_FAILED(1530, "38000", false),
 

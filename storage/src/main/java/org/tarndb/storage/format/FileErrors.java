@@ -35,4 +35,11 @@ public final class FileErrors {
                 .withDetail("This release of Tarn supports format version " + supportedVersion + ".")
                 .withHint("Open the database with the release of Tarn that created it.");
     }
+
+    /** Rethrows an error unless it shows that a file is corrupted or unreadable. */
+    public static void requireDamage(TarnException error) {
+        if (error.code() != ErrorCode.FILE_CORRUPTED && error.code() != ErrorCode.IO_ERROR) {
+            throw error;
+        }
+    }
 }

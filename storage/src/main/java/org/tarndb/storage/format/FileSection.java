@@ -58,6 +58,27 @@ public final class FileSection {
         return section;
     }
 
+    /** Behaves like {@link #read}, but returns only the body. */
+    public static byte[] readBody(SectionType type, Path path, FileHandle file, long offset, int length) {
+        return Arrays.copyOfRange(read(type, path, file, offset, length), BODY_OFFSET, length - CRC_BYTES);
+    }
+
+    /** Verifies an encoded section and returns its body. The path is used only in errors. */
+    public static byte[] decode(SectionType type, Path path, byte[] section) {
+        if (section.length < OVERHEAD_BYTES) {
+            throw FileErrors.corruptedAt(path, section.length, type.description() + " is truncated");
+        }
+        check(type, path, 0, section);
+        return Arrays.copyOfRange(section, BODY_OFFSET, section.length - CRC_BYTES);
+    }
+
+    /** Returns the unverified length of the section at the start of a file, limited to the file's size. */
+    public static int storedLength(FileHandle file) {
+        byte[] length = new byte[Integer.BYTES];
+        file.read(LENGTH_OFFSET, length, 0, length.length);
+        return (int) Math.min(ByteBuffer.wrap(length).getInt(), file.size());
+    }
+
     /** Returns a view of an encoded section's body. */
     public static ByteBuffer body(byte[] section) {
         return ByteBuffer.wrap(section, BODY_OFFSET, section.length - OVERHEAD_BYTES)

@@ -14,7 +14,8 @@ import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 import org.tarndb.storage.journal.SegmentReader.Frame;
 
 /**
- * A reader that returns journal records in CSN order. The journal must not be open for writing. Not thread-safe.
+ * A reader that returns journal records in CSN order. Not thread-safe. If the journal is open for writing, the
+ * caller must stop at a record that was acknowledged before the reader was opened.
  *
  * <p>The reader never modifies files. It skips a torn tail and reports it through {@link #end}. Any other inconsistency
  * throws FILE_CORRUPTED: an invalid frame in forced data, or a segment that is missing, truncated or from another
@@ -173,7 +174,7 @@ public final class JournalReader implements AutoCloseable {
         return true;
     }
 
-    private static byte[] payloadAt(SegmentReader reader, long frameOffset) {
+    static byte[] payloadAt(SegmentReader reader, long frameOffset) {
         Frame frame = reader.frameAt(frameOffset);
         if (frame == null) {
             throw FileErrors.corruptedAt(reader.name().path(), frameOffset, "frame changed after it was verified");

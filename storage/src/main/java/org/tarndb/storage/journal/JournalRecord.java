@@ -68,6 +68,23 @@ public final class JournalRecord {
                 sizeBytes);
     }
 
+    /** Returns a record with another first part of the same size. */
+    public JournalRecord withFirstPart(byte[] first) {
+        return new JournalRecord(
+                new AbstractList<>() {
+                    @Override
+                    public byte[] get(int index) {
+                        return index == 0 ? first : parts.get(index);
+                    }
+
+                    @Override
+                    public int size() {
+                        return parts.size();
+                    }
+                },
+                sizeBytes);
+    }
+
     /** Returns at least one part. A large record reads a part on each access, which can fail with IO_ERROR. */
     public List<byte[]> parts() {
         return parts;

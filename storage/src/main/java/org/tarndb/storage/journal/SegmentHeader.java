@@ -3,6 +3,7 @@ package org.tarndb.storage.journal;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
@@ -25,8 +26,8 @@ record SegmentHeader(
         return FileSection.encode(JournalLayout.SEGMENT, body.array());
     }
 
-    /** Reads a header and checks it against the database ID and the file name. */
-    static SegmentHeader read(SegmentName name, FileHandle file, UUID databaseId) {
+    /** Reads a header and checks it against the file name and, unless it is null, the database ID. */
+    static SegmentHeader read(SegmentName name, FileHandle file, @Nullable UUID databaseId) {
         Path path = name.path();
         byte[] section = FileSection.read(JournalLayout.SEGMENT, path, file, 0, JournalLayout.HEADER_BYTES);
         ByteBuffer body = FileSection.body(section);
@@ -38,7 +39,7 @@ record SegmentHeader(
                 body.getLong(),
                 body.getLong(),
                 body.getLong());
-        if (!header.databaseId.equals(databaseId)) {
+        if (databaseId != null && !header.databaseId.equals(databaseId)) {
             throw FileErrors.corruptedAt(
                     path, 0, "segment belongs to database " + header.databaseId + ", expected " + databaseId);
         }

@@ -37,7 +37,7 @@ final class SegmentReader implements AutoCloseable {
         this.size = file.size();
     }
 
-    static SegmentReader open(FileSystem files, SegmentName name, UUID databaseId) {
+    static SegmentReader open(FileSystem files, SegmentName name, @Nullable UUID databaseId) {
         FileHandle file = files.open(name.path(), OpenMode.READ);
         try {
             return new SegmentReader(name, file, SegmentHeader.read(name, file, databaseId));

@@ -88,6 +88,12 @@ final class Watermark implements AutoCloseable {
         }
     }
 
+    /** Returns the CSN in the file, whichever database wrote it, or -1 if the file is missing or torn. */
+    long storedCsn() {
+        ByteBuffer body = read();
+        return body == null ? -1 : body.getLong(BODY_BYTES - Long.BYTES);
+    }
+
     /** Returns the body, or null if the file is missing or torn. */
     private @Nullable ByteBuffer read() {
         if (!files.exists(path)) {

@@ -5,6 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
@@ -15,6 +18,7 @@ import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
+import org.tarndb.storage.tree.KeyRange;
 
 /**
  * A non-empty file of sorted entries. A root block points to partitions, each of which has an index block and a Bloom
@@ -60,6 +64,15 @@ public final class Run {
     /** Writes a reference to this run. */
     public void write(ByteWriter out) {
         summary.write(out.putVarint(file.number));
+    }
+
+    public long number() {
+        return file.number;
+    }
+
+    /** Returns a checksum that covers all pages of the file. */
+    public int checksum() {
+        return summary.root().checksum();
     }
 
     public Path path() {
@@ -269,6 +282,55 @@ public final class Run {
             }
         }
         require(count == entries() && Arrays.equals(last, lastKey()), 0, "run does not match the manifest");
+    }
+
+    /** Behaves like {@link #verify} for a file that should be a copy of this run's. */
+    public void verifyCopy(Path path, Runnable cancellationCheck) {
+        RunFile copy = new RunFile(file.number, path, false);
+        try {
+            new Run(directory, copy, summary).verify(null, cancellationCheck);
+        } finally {
+            directory.handles.close(copy);
+        }
+    }
+
+    /** Reports the entries of all readable blocks, and the key ranges of the others, in key order. */
+    public void salvage(BiConsumer<byte[], byte[]> entries, Consumer<KeyRange> lost) {
+        salvage(this::readRoot, 2, new KeyRange(firstKey(), true, lastKey(), true), entries, lost);
+    }
+
+    /** @param height 2 for the root block, 1 for an index block and 0 for a data block */
+    private void salvage(
+            Supplier<Block> reader,
+            int height,
+            KeyRange range,
+            BiConsumer<byte[], byte[]> entries,
+            Consumer<KeyRange> lost) {
+        Block block;
+        try {
+            block = reader.get();
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e);
+            lost.accept(range);
+            return;
+        }
+        for (int i = 0; i < block.size; i++) {
+            int child = i;
+            if (height == 0) {
+                entries.accept(block.key(i), block.value(i));
+            } else {
+                salvage(
+                        () -> height == 2 ? readIndex(block, child) : readData(block, child),
+                        height - 1,
+                        new KeyRange(
+                                i == 0 ? range.from() : block.key(i - 1),
+                                i == 0 && range.fromInclusive(),
+                                block.key(i),
+                                true),
+                        entries,
+                        lost);
+            }
+        }
     }
 
     private void verifyKeys(Block data, BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {

@@ -88,8 +88,13 @@ public final class RunDirectory {
         if (!name.matches()) {
             return false;
         }
-        lastNumber.accumulateAndGet(Long.parseLong(name.group(1)), Math::max);
+        reserveNumber(Long.parseLong(name.group(1)));
         return true;
+    }
+
+    /** Ensures that new runs get higher numbers. */
+    public void reserveNumber(long number) {
+        lastNumber.accumulateAndGet(number, Math::max);
     }
 
     RunFile file(long number) {

@@ -1,7 +1,9 @@
 package org.tarndb.storage.store;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +146,39 @@ public final class StoreSpace {
             }
             return loader.build();
         }
+    }
+
+    /**
+     * Returns a store that a manifest can describe. It shares the runs of the original, and has its memtables as new runs
+     * in this space unless they are small.
+     */
+    public SortedStore export(SortedStore store, long maxInlineBytes, Runnable cancellationCheck) {
+        Representation current = store.representation;
+        boolean frozen = current.stack().layers().stream().anyMatch(Memtable.class::isInstance);
+        return frozen || store.heapBytes() > maxInlineBytes
+                ? dumpedCopy(current, store.size(), cancellationCheck)
+                : store;
+    }
+
+    /**
+     * Behaves like {@link #copy}, but skips unreadable blocks and reports their key ranges. Within such a range, the copy
+     * may lack entries or have those that the block replaced or deleted.
+     */
+    public SortedStore salvage(SortedStore store, Consumer<KeyRange> lost) {
+        List<Layer> readable = new ArrayList<>();
+        for (Layer layer : store.representation.layers()) {
+            if (layer instanceof RunLayer stored) {
+                try (RunWriter writer = writer(() -> stored.sizeBytes)) {
+                    stored.runs.forEach(
+                            run -> run.salvage((key, value) -> writer.add(key, 0, key.length, value), lost));
+                    readable.addAll(RunLayer.of(writer.finish()));
+                }
+            } else {
+                readable.add(layer);
+            }
+        }
+        // The size is unknown until the layers have been merged.
+        return copy(new SortedStore(new Representation(Memtable.EMPTY, new LayerStack(readable)), 0), () -> {});
     }
 
     static void write(Cursor<byte[]> cursor, RunWriter writer, Runnable cancellationCheck) {

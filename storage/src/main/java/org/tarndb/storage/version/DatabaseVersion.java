@@ -21,6 +21,7 @@ public final class DatabaseVersion {
     private record ChangedTable(long id, @Nullable ChangedTable next) {}
 
     private final long csn;
+    private final long commitMicros;
     private final Catalogs catalog;
     private final IdMap<Entry> tables;
     private final @Nullable ChangedTable changedTables;
@@ -29,12 +30,14 @@ public final class DatabaseVersion {
 
     private DatabaseVersion(
             long csn,
+            long commitMicros,
             Catalogs catalog,
             Map<Long, SequencePosition> positions,
             IdMap<Entry> tables,
             @Nullable ChangedTable changedTables) {
         this.positions = positions;
         this.csn = csn;
+        this.commitMicros = commitMicros;
         this.catalog = catalog;
 
         this.tables = tables;
@@ -43,12 +46,17 @@ public final class DatabaseVersion {
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(0, new Catalogs(Catalog.empty()), Map.of(), IdMap.empty(), null);
+        return new DatabaseVersion(0, 0, new Catalogs(Catalog.empty()), Map.of(), IdMap.empty(), null);
     }
 
     /** Returns this version's position in the commit order. */
     public long csn() {
         return csn;
+    }
+
+    /** Returns the wall-clock time of the last commit in microseconds since 1970, or 0 if there was none. */
+    public long commitMicros() {
+        return commitMicros;
     }
 
     public Catalog catalog() {
@@ -117,10 +125,15 @@ public final class DatabaseVersion {
      * Returns a copy with the new CSN, which also becomes the {@link #rowsCsn} of tables changed since the last call.
      */
     public DatabaseVersion withCsn(long newCsn) {
-        return assignCsns(newCsn, tableId -> newCsn);
+        return withCommit(newCsn, commitMicros);
     }
 
-    private DatabaseVersion assignCsns(long newCsn, LongUnaryOperator rowsCsnOf) {
+    /** Behaves like {@link #withCsn}, and also sets the commit time. */
+    public DatabaseVersion withCommit(long newCsn, long newMicros) {
+        return assignCsns(newCsn, newMicros, tableId -> newCsn);
+    }
+
+    private DatabaseVersion assignCsns(long newCsn, long newMicros, LongUnaryOperator rowsCsnOf) {
         IdMap<Entry> assigned = tables;
         for (ChangedTable changed = changedTables; changed != null; changed = changed.next) {
             Entry entry = assigned.get(changed.id);
@@ -128,7 +141,7 @@ public final class DatabaseVersion {
                 assigned = assigned.with(changed.id, new Entry(entry.table, rowsCsnOf.applyAsLong(changed.id)));
             }
         }
-        return new DatabaseVersion(newCsn, catalog, positions, assigned, null);
+        return new DatabaseVersion(newCsn, newMicros, catalog, positions, assigned, null);
     }
 
     /** Returns a copy with a table's {@link #rowsCsn} set explicitly, as needed when loading a checkpoint. */
@@ -137,18 +150,18 @@ public final class DatabaseVersion {
         return table == null
                 ? this
                 : new DatabaseVersion(
-                        csn, catalog, positions, tables.with(tableId, new Entry(table, rowsCsn)), changedTables);
+                        csn, commitMicros, catalog, positions, tables.with(tableId, new Entry(table, rowsCsn)), changedTables);
     }
 
     /** Returns a copy with the CSNs of a version that has the same tables and rows, possibly stored differently. */
     public DatabaseVersion withCsnsOf(DatabaseVersion other) {
-        return assignCsns(other.csn, other::rowsCsn);
+        return assignCsns(other.csn, other.commitMicros, other::rowsCsn);
     }
 
     public DatabaseVersion withCatalog(Catalog changed) {
         return changed == catalog()
                 ? this
-                : new DatabaseVersion(csn, new Catalogs(changed), positions, tables, changedTables);
+                : new DatabaseVersion(csn, commitMicros, new Catalogs(changed), positions, tables, changedTables);
     }
 
     /** Returns the positions at which sequences resume after recovery, by counter ID. Unused counters are absent. */
@@ -157,7 +170,7 @@ public final class DatabaseVersion {
     }
 
     public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> changed) {
-        return new DatabaseVersion(csn, catalog, Map.copyOf(changed), tables, changedTables);
+        return new DatabaseVersion(csn, commitMicros, catalog, Map.copyOf(changed), tables, changedTables);
     }
 
     /** Returns a copy with the table's data added or replaced. */
@@ -169,7 +182,7 @@ public final class DatabaseVersion {
         long rowsCsn = old != null && old.table.rows() == table.rows() ? old.rowsCsn : UNASSIGNED;
         boolean firstChange = old == null || old.rowsCsn != rowsCsn;
         return new DatabaseVersion(
-                csn,
+                csn, commitMicros,
                 old != null && old.table.hasSameCursors(table) ? catalog : new Catalogs(catalog()),
                 positions,
                 tables.with(tableId, new Entry(table, rowsCsn)),
@@ -193,6 +206,6 @@ public final class DatabaseVersion {
     public DatabaseVersion withoutTable(long tableId) {
         return tables.get(tableId) == null
                 ? this
-                : new DatabaseVersion(csn, catalog, positions, tables.with(tableId, null), changedTables);
+                : new DatabaseVersion(csn, commitMicros, catalog, positions, tables.with(tableId, null), changedTables);
     }
 }

@@ -112,9 +112,15 @@ public final class ExternalAccess {
         return fileToRead(text);
     }
 
-    /** Behaves like {@link #fileToWrite}, and also checks the directory's entries, which may be symbolic links. */
+    /** Behaves like {@link #directoryToRead} for a directory that the caller will write. */
     public Path directoryToWrite(String text, FileSystem files) {
-        Path directory = fileToWrite(text);
+        requireWritable();
+        return directoryToRead(text, files);
+    }
+
+    /** Behaves like {@link #fileToRead}, and also checks the directory's entries, which may be symbolic links. */
+    public Path directoryToRead(String text, FileSystem files) {
+        Path directory = fileToRead(text);
         files.list(directory).forEach(entry -> requireAllowed(entry, UserPath.resolveLinks(entry)));
         return directory;
     }

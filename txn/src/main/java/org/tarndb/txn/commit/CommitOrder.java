@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -108,11 +110,15 @@ final class CommitOrder {
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
     PendingCommit add(
-            Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines, boolean deferred) {
+            Preparation preparation, KeyGuard guard, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
+        long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
-        DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCsn(++lastCsn);
+        DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()));
         JournalRecord record = journal != null ? preparation.record() : null;
+        if (record != null) {
+            CommitRecord.setCommitMicros(record, version.commitMicros());
+        }
         PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, deadlines);
         limbo.add(commit);
         append(commit, record, preparation.durability(), deferred);

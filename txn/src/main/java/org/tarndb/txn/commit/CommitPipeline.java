@@ -162,7 +162,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            return order.add(preparation, this::checkPreparedKeys, clock.nanoTime(), deadlines, transaction != null);
+            return order.add(preparation, this::checkPreparedKeys, clock, deadlines, transaction != null);
         } finally {
             latch.unlock();
         }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,7 +32,10 @@ import org.tarndb.txn.view.WriteSet;
  * recorded.
  */
 public final class CommitRecord {
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
+
+    /** The commit time follows the version, the kind and the flags. */
+    private static final int TIME_OFFSET = 3;
 
     // Record kinds.
     private static final int COMMIT = 1;
@@ -83,13 +87,28 @@ public final class CommitRecord {
     /** Encodes an entry into a temporary file. Throws DISK_FULL or IO_ERROR. */
     static JournalRecord encodeTo(JournalEntry entry, RecordSpool spool) {
         encode(entry, writer -> writer.drainTo(spool::add)).forEach(spool::add);
-        return spool.record();
+        JournalRecord record = spool.record();
+        return record.withFirstPart(record.parts().get(0)); // Stays on the heap for setCommitMicros.
+    }
+
+    /** Sets the commit time of a newly encoded record, which is known only under the commit latch. */
+    static void setCommitMicros(JournalRecord record, long micros) {
+        ByteBuffer.wrap(record.parts().get(0)).putLong(TIME_OFFSET, micros);
+    }
+
+    /** Returns the commit time in microseconds since 1970. */
+    public static long commitMicros(JournalRecord record) {
+        ByteReader reader = new ByteReader(record.parts(), record.sizeBytes(), "journal record");
+        reader.requireVersion(VERSION);
+        reader.getByte();
+        reader.getByte();
+        return reader.getLong();
     }
 
     private static List<byte[]> encode(JournalEntry entry, Consumer<ByteWriter> afterRow) {
         ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         TransactionId id = entry.id();
-        writer.putByte(VERSION).putByte(COMMIT).putByte(id == null ? 0 : HAS_ID);
+        writer.putByte(VERSION).putByte(COMMIT).putByte(id == null ? 0 : HAS_ID).putLong(0);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
         }
@@ -148,6 +167,7 @@ public final class CommitRecord {
         if ((flags & ~HAS_ID) != 0) {
             throw reader.corruptionError("unknown commit flags " + flags);
         }
+        reader.getLong(); // See commitMicros.
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
         return new JournalEntry(id, readChanges(reader, catalog, sorts));
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
@@ -69,6 +70,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final CommitPipeline pipeline;
     private final StoreMaintenance maintenance;
     private final Journal journal;
+    private final Consumer<DatabaseVersion> beforeCheckpoint;
     private final CheckpointTrigger trigger;
     private final WriteThrottle throttle;
     private final Threads.Handle thread;
@@ -94,9 +96,14 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** The time before which failed background work is not repeated. */
     private volatile long retryNanos;
 
-    /** Starts the thread. A checkpoint is always due once the journal exceeds {@code journalBytes}. */
+    /**
+     * Starts the thread. A checkpoint is always due once the journal exceeds {@code journalBytes}.
+     *
+     * @param beforeCheckpoint receives each version before its checkpoint; throws to keep its journal records
+     */
     public Checkpointer(
-            Env env, CommitPipeline pipeline, StoreMaintenance maintenance, Journal journal, long journalBytes) {
+            Env env, CommitPipeline pipeline, StoreMaintenance maintenance, Journal journal, long journalBytes, Consumer<DatabaseVersion> beforeCheckpoint) {
+        this.beforeCheckpoint = beforeCheckpoint;
         this.env = env;
         this.pipeline = pipeline;
         this.maintenance = maintenance;
@@ -367,6 +374,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private void writeCheckpoint() {
         ConfirmedState state = pipeline.confirmedState();
         try {
+            beforeCheckpoint.accept(state.version());
             Checkpoint checkpoint = maintenance.checkpoint(
                     state.version(), CheckpointProperties.of(state).encode(), this::pace);
             journal.releaseUpTo(checkpoint.csn());

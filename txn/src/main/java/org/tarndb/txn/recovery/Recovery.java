@@ -10,6 +10,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalEnd;
 import org.tarndb.storage.journal.JournalReader;
+import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.lsm.StorageUsage;
 import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
@@ -36,7 +37,29 @@ public final class Recovery {
     /** Frequent, because a row with its index entries can be much larger on the heap than in the journal. */
     private static final int MEASUREMENTS_PER_MEMTABLE = 256;
 
-    private Recovery() {}
+    private final StoreMaintenance maintenance;
+    private final CheckpointProperties properties;
+    private final Replay replay;
+    private DatabaseVersion version;
+    private long unmeasuredBytes;
+
+    /**
+     * Loads the newest checkpoint.
+     *
+     * @param follower whether to leave the building of indexes to the caller, and to accept duplicate keys
+     */
+    public Recovery(StoreMaintenance maintenance, SortFiles sorts, boolean follower) {
+        Optional<Checkpoint> newest = maintenance.latestCheckpoint();
+        this.maintenance = maintenance;
+        this.properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
+        this.replay =
+                new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores()), follower);
+        this.version = newest.isPresent()
+                ? withRowsCsns(maintenance.load(newest.get()), properties.rowsCsns())
+                        .withSequencePositions(properties.sequencePositions())
+                : DatabaseVersion.empty();
+        maintenance.follow(() -> List.of(version));
+    }
 
     /** Returns a checkpoint's position in the replicated log, or null if it has none. */
     public static @Nullable LogPosition logPosition(Checkpoint checkpoint) {
@@ -52,38 +75,55 @@ public final class Recovery {
      */
     public static RecoveredState run(
             Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts, Runnable beforeReplay) {
-        Optional<Checkpoint> newest = maintenance.latestCheckpoint();
-        CheckpointProperties properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
-        DatabaseVersion version = newest.isPresent()
-                ? withRowsCsns(maintenance.load(newest.get()), properties.rowsCsns())
-                        .withSequencePositions(properties.sequencePositions())
-                : DatabaseVersion.empty();
-        TransactionOutcomes outcomes = properties.outcomes();
-        Replay replay =
-                new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores()), false);
+        Recovery recovery = new Recovery(maintenance, sorts, false);
         long records = 0;
-        long unmeasuredBytes = 0;
-        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), version.csn())) {
+        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), recovery.version.csn())) {
             while (journal.next()) {
-                if (records == 0) {
+                if (records++ == 0) {
                     beforeReplay.run();
                 }
-                Replay.Commit commit = replay.apply(version, journal.csn(), journal.record());
-                version = commit.version();
-                if (commit.id() != null) {
-                    outcomes.markCommitted(commit.id());
-                }
-                records++;
-                unmeasuredBytes += journal.record().sizeBytes();
-                if (unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
-                    unmeasuredBytes = 0;
-                    limitMemtables(maintenance, version);
-                }
+                recovery.apply(journal.csn(), journal.record());
             }
             JournalEnd end = journal.end();
             return new RecoveredState(
-                    new ConfirmedState(version, end.lastCsn(), outcomes, properties.logPosition()), end, records);
+                    new ConfirmedState(
+                            recovery.version,
+                            end.lastCsn(),
+                            recovery.properties.outcomes(),
+                            recovery.properties.logPosition()),
+                    end,
+                    records);
         }
+    }
+
+    /** Returns the version after the records applied so far. */
+    public DatabaseVersion version() {
+        return version;
+    }
+
+    /** Applies the next record. */
+    public void apply(long csn, JournalRecord record) {
+        Replay.Commit commit = replay.apply(version, csn, record);
+        version = commit.version();
+        if (commit.id() != null) {
+            properties.outcomes().markCommitted(commit.id());
+        }
+        unmeasuredBytes += record.sizeBytes();
+        if (unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
+            unmeasuredBytes = 0;
+            limitMemtables();
+        }
+    }
+
+    /** Returns the checkpoint properties of a database that belongs to no cluster. */
+    public static byte[] standaloneProperties(DatabaseVersion version, TransactionOutcomes outcomes) {
+        return CheckpointProperties.of(new ConfirmedState(version, version.csn(), outcomes)).encode();
+    }
+
+    /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */
+    public void checkpointCopy(DatabaseVersion content) {
+        version = content.withCatalog(content.catalog().withoutArchive());
+        maintenance.checkpoint(version, standaloneProperties(version, properties.outcomes()), () -> {});
     }
 
     private static CheckpointProperties properties(Checkpoint checkpoint) {
@@ -91,11 +131,10 @@ public final class Recovery {
     }
 
     /** Dumps only if the memtables exceed what a running database allows, so that recovery rarely needs disk space. */
-    private static void limitMemtables(StoreMaintenance maintenance, DatabaseVersion version) {
+    private void limitMemtables() {
         StoreManager stores = maintenance.stores();
         if (StorageUsage.of(stores, version).memtableBytes()
                 > WriteThrottle.stallBytes(stores.memtableBytes()) + stores.memtableBytes()) {
-            maintenance.follow(() -> List.of(version));
             maintenance.dump(false, () -> {});
             maintenance.sweep();
         }

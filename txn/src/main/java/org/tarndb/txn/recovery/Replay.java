@@ -51,7 +51,7 @@ public final class Replay {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
-            return new Commit(changed.withCsn(csn), commit.id());
+            return new Commit(changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);

@@ -30,7 +30,7 @@ import org.tarndb.txn.commit.ConfirmedState;
  * side holds more than one chunk. The receiver builds incomplete indexes itself. Not thread-safe.
  */
 public final class StateTransfer implements AutoCloseable {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int CHUNK_BYTES = 1 << 20;
     private static final String SOURCE = "database transfer";
 
@@ -65,6 +65,7 @@ public final class StateTransfer implements AutoCloseable {
     private void writeHeader(ByteWriter writer) {
         DatabaseVersion version = state.version();
         writer.putVarint(version.csn())
+                .putVarint(version.commitMicros())
                 .putBytes(CatalogCodec.encode(version.catalog()))
                 .putBytes(CheckpointProperties.of(state).encode());
         for (TableDef table : version.catalog().tables()) {
@@ -124,6 +125,7 @@ public final class StateTransfer implements AutoCloseable {
         ConfirmedState readState() {
             ByteReader header = nextChunk();
             long csn = header.getVarint();
+            long commitMicros = header.getVarint();
             Catalog catalog = CatalogCodec.decode(header.getBytes(), SOURCE);
             CheckpointProperties properties = CheckpointProperties.decode(header.getBytes(), SOURCE);
             DatabaseVersion version =
@@ -132,7 +134,7 @@ public final class StateTransfer implements AutoCloseable {
                 version = version.withTable(table.id(), readTable(table, header))
                         .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
             }
-            return new ConfirmedState(version.withCsn(csn), csn, properties.outcomes(), properties.logPosition());
+            return new ConfirmedState(version.withCommit(csn, commitMicros), csn, properties.outcomes(), properties.logPosition());
         }
 
         private TableVersion readTable(TableDef table, ByteReader header) {

@@ -1,4 +1,4 @@
-/** Crash recovery, checkpoints and backups: the conversions between a confirmed version and files. */
+/** Crash recovery and checkpoints: the conversions between a confirmed version and files. */
 @NullMarked
 package org.tarndb.txn.recovery;
 

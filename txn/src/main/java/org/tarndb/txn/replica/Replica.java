@@ -15,6 +15,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
@@ -37,6 +38,7 @@ public final class Replica {
     private final CommitPipeline pipeline;
     private final ReplicatedJournal journal;
     private final Checkpointer checkpointer;
+    private final Archiver archiver;
     private final DatabaseFiles files;
     private final Replay replay;
     private final RecordSpool fragments;
@@ -51,7 +53,8 @@ public final class Replica {
     private long spentTerm;
 
     public Replica(
-            TransactionContext context, ReplicatedJournal journal, Checkpointer checkpointer, DatabaseFiles files) {
+            TransactionContext context, ReplicatedJournal journal, Checkpointer checkpointer, Archiver archiver, DatabaseFiles files) {
+        this.archiver = archiver;
         this.context = context;
         this.pipeline = context.pipeline;
         this.journal = journal;
@@ -167,12 +170,11 @@ public final class Replica {
         if (!entry.complete()) {
             return;
         }
+        List<LogEntry.Item> items =
+                entry.isFragment() ? List.of(new LogEntry.Item(entry.lastCsn(), fragments.record())) : entry.items();
+        archiver.append(records -> items.forEach(item -> records.accept(item.csn(), item.record())));
         if (!confirm(entry, position)) {
-            execute(
-                    entry.isFragment()
-                            ? List.of(new LogEntry.Item(entry.lastCsn(), fragments.record()))
-                            : entry.items(),
-                    position);
+            execute(items, position);
         }
         fragments.close();
     }

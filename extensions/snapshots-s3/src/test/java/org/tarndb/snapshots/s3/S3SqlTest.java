@@ -11,6 +11,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -265,6 +267,33 @@ class S3SqlTest {
             fill(sql);
             assertFails(sql, " WITH (path_style = 'perhaps')", "22023", "path_style");
             assertFails(sql, " WITH (secret_key = 'hunter2')", "22023", "secret_key");
+        }
+    }
+
+    @Test
+    void backsUpArchivesAndRestores(@TempDir Path directory) throws Exception {
+        String location = "'" + S3Server.INSTANCE.newLocation() + "'";
+        String with = " WITH (object_store = 's3')";
+        Map<String, String> properties = S3SqlClient.stores("none", S3Server.INSTANCE.port());
+        try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("db"), properties)) {
+            sql.run(
+                    "CREATE TABLE t AS SELECT n FROM generate_series(1, 5000) n",
+                    "SET DATABASE archive_object_store 's3'",
+                    "SET DATABASE archive " + location,
+                    "CHECKPOINT",
+                    "BACKUP TO " + location + with);
+            assertEquals(List.of("0"), sql.column("copied_bytes", "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with));
+            assertEquals(List.of("2"), sql.column("backup", "SHOW BACKUPS FROM " + location + with));
+            sql.run("DELETE FROM t WHERE n > 4000");
+        }
+        try (SqlClient sql = new SqlClient("jdbc:tarn:mem:", properties)) {
+            assertEquals(List.of("OK", "OK"), sql.column("status", "CHECK BACKUPS FROM " + location + with));
+            sql.run("RESTORE FROM " + location + " TO '" + directory.resolve("copy") + "'" + with);
+            assertEquals(
+                    "42710", assertThrows(SQLException.class, () -> sql.run("BACKUP TO " + location + with)).getSQLState());
+        }
+        try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("copy"), properties)) {
+            assertEquals(List.of("4000"), sql.query("SELECT count(*) FROM t"));
         }
     }
 }

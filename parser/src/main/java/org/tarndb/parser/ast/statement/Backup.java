@@ -1,10 +1,34 @@
 package org.tarndb.parser.ast.statement;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
-/** {@code BACKUP TO 'directory'}. */
-public record Backup(String directory, Position position) implements Statement {
+/**
+ * A statement that writes or reads a backup repository.
+ *
+ * @param retain the retention policy of BACKUP, or null
+ * @param directory the target of RESTORE, or null
+ */
+public record Backup(
+        Kind kind,
+        String location,
+        @Nullable Retention retain,
+        @Nullable String directory,
+        List<Option> options,
+        Position position)
+        implements Statement {
+    /** The keywords before the location. */
+    public enum Kind {
+        BACKUP_TO,
+        SHOW_BACKUPS_FROM,
+        CHECK_BACKUPS_FROM,
+        RESTORE_FROM
+    }
+
+    public Backup {
+        options = List.copyOf(options);
+    }
 
     @Override
     public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {

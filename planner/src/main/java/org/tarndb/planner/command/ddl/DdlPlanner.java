@@ -174,12 +174,16 @@ public final class DdlPlanner {
 
     /** Sets a persistent database property as part of the transaction. */
     private static CommandPlan setDatabase(SetDatabase node) {
-        return command(
-                "SET DATABASE",
-                ddl -> ddl.schema()
-                        .setProperty(
-                                DatabaseProperty.forName(node.name().text()),
-                                SettingValues.of(node.name().text(), node.value())));
+        return command("SET DATABASE", ddl -> {
+            DatabaseProperty property = DatabaseProperty.forName(node.name().text());
+            String value = SettingValues.of(node.name().text(), node.value());
+            if (value != null && property == DatabaseProperty.ARCHIVE) {
+                value = ddl.session().database().backups().authorizeArchive(value, ddl.session().context().externalAccess());
+            } else if (value != null && property == DatabaseProperty.ARCHIVE_OBJECT_STORE) {
+                ddl.session().database().externalAccess().objectStore(value); // Rejects an undefined name.
+            }
+            ddl.schema().setProperty(property, value);
+        });
     }
 
     /** Dropping a single index cancels its build at once. Otherwise, a running build is canceled at commit. */

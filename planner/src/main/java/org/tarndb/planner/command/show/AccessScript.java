@@ -3,6 +3,7 @@ package org.tarndb.planner.command.show;
 import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,15 @@ final class AccessScript {
                 .filter(schema -> !SearchPath.isTemporary(schema))
                 .map(ObjectAddress::schema)
                 .forEach(script::addAcl);
+        script.statements.addAll(ofObjects(catalog, catalog.objects()));
+        return script.statements;
+    }
+
+    /** Returns the statements for the owners and privileges of some objects. */
+    static List<String> ofObjects(Catalog catalog, Collection<SchemaObject> objects) {
+        AccessScript script = new AccessScript(catalog);
         // Tables come before sequences, because a table passes its owner on to its sequences.
-        catalog.objects().stream()
+        objects.stream()
                 .filter(object -> !object.name().isTemporary())
                 .sorted(Comparator.comparing(SchemaObject::kind).thenComparing(DdlGenerator::name))
                 .map(ObjectAddress::of)

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -45,12 +46,7 @@ final class DdlScript {
 
     /** Returns the script for a table or view, with its sequences, indexes, constraints and comments. */
     static List<String> ofRelation(Catalog catalog, SchemaObject relation) {
-        DdlScript script = new DdlScript(
-                catalog,
-                object -> object.id() == relation.id()
-                        || (object instanceof SequenceDef sequence
-                                && sequence.owner() != null
-                                && sequence.owner().id() == relation.id()));
+        DdlScript script = withSequences(catalog, List.of(relation));
         script.addDefinitions();
         script.addIndexesAndForeignKeys();
         script.addComments(address -> script.objects.containsKey(address.id()));
@@ -58,19 +54,42 @@ final class DdlScript {
         return script.statements;
     }
 
+    private static DdlScript withSequences(Catalog catalog, List<SchemaObject> relations) {
+        Set<Long> ids = relations.stream().map(SchemaObject::id).collect(Collectors.toSet());
+        return new DdlScript(
+                catalog,
+                object -> ids.contains(object.id())
+                        || (object instanceof SequenceDef sequence
+                                && sequence.owner() != null
+                                && ids.contains(sequence.owner().id())));
+    }
+
+    /** Behaves like {@link #ofDatabase} for some tables or views, but omits everything that they merely depend on. */
+    static List<String> ofRelations(Catalog catalog, List<SchemaObject> relations, Sequences sequences) {
+        DdlScript script = withSequences(catalog, relations);
+        script.addContent(sequences);
+        script.addComments(address -> script.objects.containsKey(address.id()));
+        script.statements.addAll(AccessScript.ofObjects(catalog, script.objects.values()));
+        return script.statements;
+    }
+
+    private void addContent(Sequences sequences) {
+        addDefinitions();
+        addTableOptions();
+        addData(sequences);
+        addIndexesAndForeignKeys();
+    }
+
     /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
     static List<String> ofDatabase(Catalog catalog, Sequences sequences) {
         DdlScript script = new DdlScript(catalog, object -> !object.name().isTemporary());
         script.addSchemas();
-        script.addDefinitions();
-        script.addTableOptions();
-        script.addData(sequences);
-        script.addIndexesAndForeignKeys();
+        script.addContent(sequences);
         script.addComments(address -> address.kind() == ObjectKind.SCHEMA || script.objects.containsKey(address.id()));
         script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
-        catalog.properties()
+        catalog.withoutArchive().properties()
                 .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));
         return script.statements;
     }

@@ -55,9 +55,17 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             case SHOW_INDEXES -> indexes(catalog);
             case DESCRIBE -> describe(catalog);
             case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW -> statements(DdlScript.ofRelation(catalog, relation(catalog)));
-            case SHOW_CREATE_DATABASE -> statements(DdlScript.ofDatabase(catalog, database.sequences()));
+            case SHOW_CREATE_DATABASE -> statements(dump(catalog));
         };
         return new ListRows(columns(), rows);
+    }
+
+    private List<String> dump(Catalog catalog) {
+        List<SchemaObject> selected =
+                node.tables().stream().map(new NameResolver(catalog, path)::requireRelation).toList();
+        return selected.isEmpty()
+                ? DdlScript.ofDatabase(catalog, database.sequences())
+                : DdlScript.ofRelations(catalog, selected, database.sequences());
     }
 
     private SchemaObject relation(Catalog catalog) {

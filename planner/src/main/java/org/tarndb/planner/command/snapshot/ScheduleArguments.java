@@ -3,8 +3,10 @@ package org.tarndb.planner.command.snapshot;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /** Binding and validation of the schedule and retention arguments of publications. */
 final class ScheduleArguments {
@@ -41,5 +43,11 @@ final class ScheduleArguments {
 
     static int clampToInt(long number) {
         return (int) Math.min(number, Integer.MAX_VALUE);
+    }
+
+    static RetentionPolicy retentionPolicy(
+            @Nullable CommandArgument versions, @Nullable CommandArgument age, Parameters parameters) {
+        long number = versions == null ? 1 : versions.number(parameters);
+        return new RetentionPolicy(clampToInt(number), age == null ? null : age.interval(parameters));
     }
 }

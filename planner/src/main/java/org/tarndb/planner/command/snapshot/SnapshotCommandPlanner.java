@@ -44,7 +44,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.PublicationSpec;
 import org.tarndb.txn.snapshot.ExpiredSnapshots;
 import org.tarndb.txn.snapshot.PublishedTable;
-import org.tarndb.txn.snapshot.RetentionPolicy;
 import org.tarndb.txn.snapshot.SnapshotInfo;
 import org.tarndb.txn.snapshot.SnapshotLocation;
 import org.tarndb.txn.snapshot.SnapshotProvider;
@@ -225,7 +224,7 @@ public final class SnapshotCommandPlanner {
                             .expire(
                                     session.context().snapshotCall(),
                                     location,
-                                    retentionPolicy(versions, age, parameters),
+                                    ScheduleArguments.retentionPolicy(versions, age, parameters),
                                     orphansOlderThan == null
                                             ? SnapshotProvider.ORPHAN_AGE
                                             : orphansOlderThan.interval(parameters));
@@ -248,12 +247,6 @@ public final class SnapshotCommandPlanner {
             }
         }
         return null;
-    }
-
-    private static RetentionPolicy retentionPolicy(
-            @Nullable CommandArgument versions, @Nullable CommandArgument age, Parameters parameters) {
-        long number = versions == null ? 1 : versions.number(parameters);
-        return new RetentionPolicy(ScheduleArguments.clampToInt(number), age == null ? null : age.interval(parameters));
     }
 
     /** Creates a publication. Publishing starts when the transaction commits. */

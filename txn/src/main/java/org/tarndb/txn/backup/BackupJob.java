@@ -1,0 +1,314 @@
+package org.tarndb.txn.backup;
+
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.checkpoint.Checkpoint;
+import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.TimeSlice;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreTransitions;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
+import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.recovery.Recovery;
+
+/** One backup, restore or check of a repository. Other threads may read its progress. */
+final class BackupJob implements AutoCloseable {
+    /** Smaller memtables are stored in the descriptor, which saves an object for each. */
+    private static final long MAX_INLINE_BYTES = 16 << 10;
+
+    private static final long MAX_TOTAL_INLINE_BYTES = 4 << 20;
+
+    final BackupRepository repository;
+    final AtomicLong doneBytes = new AtomicLong();
+    final AtomicLong totalBytes = new AtomicLong();
+
+    private final Env env;
+    private final SortFiles temporary;
+    private final Cancellation cancellation;
+    private final Runnable pacer;
+    private final Consumer<BackupJob> onClose;
+
+    /** @param timeSlice shares the processor with statements */
+    BackupJob(
+            BackupRepository repository,
+            SortFiles temporary,
+            TimeSlice timeSlice,
+            Cancellation cancellation,
+            Consumer<BackupJob> onClose) {
+        this.repository = repository;
+        this.env = repository.env;
+        this.temporary = temporary;
+        this.cancellation = cancellation;
+        this.onClose = onClose;
+        this.pacer = () -> {
+            cancellation.throwIfCancelled();
+            timeSlice.yieldIfDue();
+        };
+    }
+
+    /** Creates storage whose new runs are temporary files. The caller must close its directory. */
+    private StoreManager scratchStores(SortFiles files) {
+        return StoreManager.inDirectory(env.files(), StorageOptions.defaults(), Path.of(""), files);
+    }
+
+    /** Adds a backup of a pinned state. Requires the repository's lock. */
+    BackupInfo backUp(ConfirmedState state, long createdMicros) {
+        // Forks keep their layers, whatever dumps and compactions do meanwhile.
+        DatabaseVersion version = NamedStore.replaceAll(
+                state.version(),
+                named -> named.table().name().isTemporary()
+                        ? SortedStore.empty()
+                        : StoreTransitions.fork(named.store()));
+        List<NamedStore> stores = NamedStore.allOf(version);
+        long lastNumber = stores.stream()
+                .flatMap(named -> named.store().runs().stream())
+                .mapToLong(Run::number)
+                .max()
+                .orElse(0);
+        long inlineBytes = Math.min(MAX_INLINE_BYTES, MAX_TOTAL_INLINE_BYTES / Math.max(1, stores.size()));
+        StoreManager scratch = scratchStores(
+                repository.store instanceof DirectoryStore directory ? directory.temporaryFiles() : temporary);
+        try {
+            scratch.directory().reserveNumber(lastNumber);
+            DatabaseVersion exported = NamedStore.replaceAll(version, named -> {
+                repository.renewLock();
+                return scratch.diskSpace(named.index()).export(named.store(), inlineBytes, pacer);
+            });
+            Checkpoint checkpoint = Checkpoint.of(exported, Recovery.standaloneProperties(version, state.outcomes()));
+            Map<Long, String> names = new TreeMap<>();
+            checkpoint.runs().forEach(run -> names.put(run.number(), nameOf(run, run.number() > lastNumber)));
+            upload(checkpoint.runs(), names);
+            long id = repository.backups().stream().mapToLong(BackupInfo::id).max().orElse(0) + 1;
+            BackupInfo backup =
+                    new BackupInfo(id, createdMicros, CommitPoint.of(version), checkpoint.sizeBytes(), doneBytes.get());
+            repository.putDescriptor(backup, names, checkpoint);
+            return backup;
+        } finally {
+            scratch.directory().close(List.of());
+        }
+    }
+
+    /** Names a temporary run by its content, because its number says nothing. Naming other runs reads no file. */
+    private String nameOf(Run run, boolean isTemporary) {
+        if (!isTemporary) {
+            return String.format(Locale.ROOT, "%010d-%d-%08x.run", run.number(), run.sizeBytes(), run.checksum());
+        }
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            DirectoryStore.readFile(env.files(), run.path(), cancellation, digest::update);
+            return HexFormat.of().formatHex(digest.digest()) + ".run";
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JVM provides SHA-256", e);
+        }
+    }
+
+    private void upload(List<Run> runs, Map<Long, String> names) {
+        Map<String, Long> storedSizes = repository.store.list(BackupRepository.RUNS);
+        Map<String, Run> missing = new TreeMap<>();
+        for (Run run : runs) {
+            String name = Objects.requireNonNull(names.get(run.number()));
+            if (storedSizes.getOrDefault(name, -1L) != run.sizeBytes() && missing.put(name, run) == null) {
+                totalBytes.addAndGet(run.sizeBytes());
+            }
+        }
+        missing.forEach((name, run) -> {
+            repository.renewLock();
+            run.verify(null, pacer);
+            repository.store.putFile(BackupRepository.RUNS + "/" + name, run.path());
+            doneBytes.addAndGet(run.sizeBytes());
+        });
+    }
+
+    /** Creates a database from a backup and the archive, and returns its last commit. */
+    CommitPoint restore(RecoveryTarget target, Path directory) {
+        BackupRepository.Descriptor backup = repository.read(selectBackup(target));
+        CommitPoint[] reached = new CommitPoint[1];
+        DatabaseFiles.createCopy(env, directory, files -> {
+            StoreManager stores =
+                    StoreManager.inDirectory(env.files(), StorageOptions.defaults(), files.checkpointDirectory(), null);
+            CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+            try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
+                Checkpoint checkpoint = Checkpoint.read(backup.manifest(), stores.directory());
+                totalBytes.set(checkpoint.sizeBytes());
+                for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
+                    stores.directory().reserveNumber(run.number());
+                    download(backup, run, run.path(), true);
+                }
+                checkpoints.write(checkpoint.version(), checkpoint.properties());
+                SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
+                Recovery recovery = new Recovery(maintenance, sorts, false);
+                replay(backup.info(), target, recovery, maintenance, sorts);
+                recovery.checkpointCopy(recovery.version());
+                reached[0] = CommitPoint.of(recovery.version());
+                return reached[0].csn();
+            }
+        });
+        return reached[0];
+    }
+
+    private BackupInfo selectBackup(RecoveryTarget target) {
+        List<BackupInfo> backups = repository.requireBackups();
+        Long id = target.backupId();
+        List<BackupInfo> named =
+                backups.stream().filter(backup -> id == null || backup.id() == id).toList();
+        if (named.isEmpty()) {
+            throw new TarnException(
+                    ErrorCode.BACKUP_NOT_FOUND, "backup " + id + " does not exist in \"" + repository.address + "\"");
+        }
+        return named.stream()
+                .filter(backup -> target.includes(backup.point()))
+                .max(Comparator.comparingLong(BackupInfo::id))
+                .orElseThrow(() -> new TarnException(
+                        ErrorCode.RECOVERY_TARGET_UNREACHABLE,
+                        "recovery target precedes backup " + named.get(0).id() + ", which ends with "
+                                + named.get(0).point()));
+    }
+
+    private void download(BackupRepository.Descriptor backup, Run run, Path file, boolean force) {
+        String key = BackupRepository.RUNS + "/" + backup.runNames().get(run.number());
+        try {
+            repository.download(key, file, force);
+            run.verifyCopy(file, pacer);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            throw e.wrap(e.code(), "file \"" + key + "\" in \"" + repository.address + "\" is missing or corrupted")
+                    .withHint("Restore from another backup. Delete the file, so that the next backup replaces it.");
+        }
+        doneBytes.addAndGet(run.sizeBytes());
+    }
+
+    private void replay(
+            BackupInfo backup,
+            RecoveryTarget target,
+            Recovery recovery,
+            StoreMaintenance maintenance,
+            SortFiles sorts) {
+        Long micros = target.micros();
+        if (micros != null && micros <= backup.createdMicros()) {
+            return; // The backup has every commit that was confirmed at that time.
+        }
+        RunDirectory runs = maintenance.stores().directory();
+        long writtenBytes = runs.writtenBytes();
+        try (ArchiveReader archive = new ArchiveReader(repository, sorts, backup.point())) {
+            while (!Objects.equals(target.csn(), archive.point().csn())) {
+                JournalRecord record = archive.next();
+                if (record == null && (micros != null || target.csn() != null)) {
+                    throw ArchiveReader.unreachable("archive ends before the recovery target", archive.point());
+                }
+                if (record == null || !target.includes(archive.point())) {
+                    return;
+                }
+                pacer.run();
+                recovery.apply(archive.point().csn(), record);
+                countRecord(record);
+                if (runs.writtenBytes() != writtenBytes) {
+                    maintenance.compact();
+                    writtenBytes = runs.writtenBytes();
+                }
+            }
+        }
+    }
+
+    private void countRecord(JournalRecord record) {
+        totalBytes.addAndGet(record.sizeBytes());
+        doneBytes.addAndGet(record.sizeBytes());
+    }
+
+    /** Reads all backups and the archive, and returns one result for each. */
+    List<CheckResult> check() {
+        List<BackupInfo> backups = repository.requireBackups();
+        totalBytes.set(repository.store.list(BackupRepository.RUNS).values().stream()
+                .mapToLong(Long::longValue)
+                .sum());
+        List<CheckResult> results = new ArrayList<>();
+        Set<String> intactRuns = new HashSet<>();
+        for (BackupInfo backup : backups) {
+            String status = statusOf(() -> checkRuns(repository.read(backup), intactRuns));
+            results.add(new CheckResult(status, "backup " + backup.id(), 0, backup.point().toString()));
+        }
+        repository.archiveFiles().stream()
+                .mapToLong(file -> file.previous().csn())
+                .min()
+                .ifPresent(firstCsn -> results.add(checkArchive(backups.stream()
+                        .filter(backup -> backup.point().csn() >= firstCsn)
+                        .findFirst()
+                        .orElse(backups.get(backups.size() - 1)))));
+        return results;
+    }
+
+    private void checkRuns(BackupRepository.Descriptor backup, Set<String> intactRuns) {
+        RunDirectory scratch = scratchStores(temporary).directory();
+        for (Run run : Checkpoint.read(backup.manifest(), scratch).runs()) {
+            String name = backup.runNames().get(run.number());
+            if (!intactRuns.contains(name)) {
+                Path file = temporary.reservePath();
+                try {
+                    download(backup, run, file, false);
+                    intactRuns.add(name);
+                } finally {
+                    temporary.delete(file);
+                }
+            }
+        }
+    }
+
+    private CheckResult checkArchive(BackupInfo start) {
+        try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
+            String status = statusOf(() -> {
+                for (JournalRecord record; (record = archive.next()) != null; ) {
+                    pacer.run();
+                    countRecord(record);
+                }
+            });
+            return new CheckResult(status, "archive", 0, "from " + start.point() + " to " + archive.point());
+        }
+    }
+
+    private static String statusOf(Runnable check) {
+        try {
+            check.run();
+            return CheckResult.OK;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED && e.code() != ErrorCode.RECOVERY_TARGET_UNREACHABLE) {
+                throw e;
+            }
+            return e.primaryMessage();
+        }
+    }
+
+    @Override
+    public void close() {
+        onClose.accept(this);
+        repository.close();
+    }
+}

@@ -1,0 +1,254 @@
+package org.tarndb.txn.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.checkpoint.Checkpoint;
+import org.tarndb.storage.codec.ByteReader;
+import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.snapshot.RetentionPolicy;
+
+/** The layout, the lock and the retention of a repository of backups and archive files. Not thread-safe. */
+final class BackupRepository implements AutoCloseable {
+    static final String RUNS = "runs";
+    static final String ARCHIVE = "archive";
+
+    private static final String OWNER = "owner";
+    private static final String BACKUPS = "backups";
+    private static final String LOCKS = "locks";
+    private static final SectionType DESCRIPTOR = new SectionType("TARN-BAK", 1, "backup descriptor");
+    private static final Pattern BACKUP_NAME =
+            Pattern.compile("(\\d{10,18})-(\\d{1,18})-" + CommitPoint.NAME + "\\.backup");
+    private static final Pattern RUN_NAME = Pattern.compile("[0-9a-f-]+\\.run");
+    private static final Duration LEASE = Duration.ofMinutes(20);
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
+    /**
+     * The content of a backup.
+     *
+     * @param runNames the name of each run's copy, by run number
+     * @param manifest a reader that is positioned at the checkpoint
+     */
+    record Descriptor(BackupInfo info, Map<Long, String> runNames, ByteReader manifest) {}
+
+    final Env env;
+    final String address;
+    final BackupStore store;
+    private @Nullable String lockKey;
+    private Instant renewed = Instant.EPOCH;
+
+    /** Opens a repository without accessing it. Throws INSUFFICIENT_PRIVILEGE or INVALID_PARAMETER_VALUE. */
+    BackupRepository(Env env, BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        BackupLocation authorized = location.authorize(access, env.files());
+        this.env = env;
+        this.address = authorized.address();
+        this.store = authorized.open(access, env, cancellation);
+    }
+
+    /** Makes a database the owner of an empty location. Throws BACKUP_TARGET_NOT_EMPTY if it is otherwise in use. */
+    void claim(UUID databaseId) {
+        String owner = databaseId.toString();
+        if (owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet())) {
+            store.put(OWNER + "/" + owner, new byte[0]);
+        }
+        Set<String> owners = owners();
+        if (!owners.equals(Set.of(owner))) {
+            if (owners.contains(owner)) {
+                store.delete(OWNER + "/" + owner);
+            }
+            throw new TarnException(
+                            ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                            "backup location \"" + address + "\" "
+                                    + (owners.isEmpty() ? "is not empty" : "belongs to another database"))
+                    .withHint("Specify a new location. A restored database cannot use that of its original.");
+        }
+    }
+
+    private Set<String> owners() {
+        return completed(OWNER);
+    }
+
+    private Set<String> completed(String folder) {
+        Set<String> names = new TreeSet<>(store.list(folder).keySet());
+        names.removeIf(name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX) || name.startsWith("."));
+        return names;
+    }
+
+    /** Excludes the backups of other nodes until {@link #close}. Throws BACKUP_IN_PROGRESS. */
+    void lock(UUID nodeId) {
+        lockKey = LOCKS + "/" + nodeId;
+        putLock();
+        for (String holder : completed(LOCKS)) {
+            if (!holder.equals(nodeId.toString())) {
+                byte[] time = readAll(LOCKS + "/" + holder);
+                Instant expiry = Instant.ofEpochSecond(new ByteReader(time, "backup lock " + holder).getLong())
+                        .plus(LEASE);
+                if (expiry.isAfter(renewed)) {
+                    throw new TarnException(
+                                    ErrorCode.BACKUP_IN_PROGRESS,
+                                    "another node is writing a backup to \"" + address + "\"")
+                            .withDetail("If that node has crashed, its lock expires at " + expiry + ".");
+                }
+            }
+        }
+    }
+
+    private void putLock() {
+        renewed = env.clock().now();
+        store.put(
+                Objects.requireNonNull(lockKey),
+                new ByteWriter().putLong(renewed.getEpochSecond()).toBytes());
+    }
+
+    /** Renews the lock if that is due. Throws BACKUP_IN_PROGRESS if it is about to expire. */
+    void renewLock() {
+        Duration age = Duration.between(renewed, env.clock().now());
+        if (age.compareTo(LEASE.dividedBy(2)) > 0) {
+            throw new TarnException(
+                            ErrorCode.BACKUP_IN_PROGRESS, "lock on backup location \"" + address + "\" has expired")
+                    .withHint("Repeat the backup. It reuses the files that were copied.");
+        }
+        if (age.compareTo(RENEWAL) > 0) {
+            putLock();
+        }
+    }
+
+    /** Returns the backups, oldest first, without their sizes. */
+    List<BackupInfo> backups() {
+        return store.list(BACKUPS).keySet().stream()
+                .map(BACKUP_NAME::matcher)
+                .filter(Matcher::matches)
+                .map(name -> new BackupInfo(
+                        Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), CommitPoint.parse(name, 3), -1, -1))
+                .sorted(Comparator.comparingLong(BackupInfo::id))
+                .toList();
+    }
+
+    /** Behaves like {@link #backups}, but throws BACKUP_NOT_FOUND if there are none. */
+    List<BackupInfo> requireBackups() {
+        List<BackupInfo> backups = backups();
+        if (backups.isEmpty()) {
+            throw new TarnException(ErrorCode.BACKUP_NOT_FOUND, "no backup exists in \"" + address + "\"");
+        }
+        return backups;
+    }
+
+    private static String keyOf(BackupInfo backup) {
+        return String.format(
+                Locale.ROOT,
+                "%s/%010d-%d-%s.backup",
+                BACKUPS,
+                backup.id(),
+                backup.createdMicros(),
+                backup.point().name());
+    }
+
+    /** Commits a backup whose runs have been stored. */
+    void putDescriptor(BackupInfo backup, Map<Long, String> runNames, Checkpoint checkpoint) {
+        ByteWriter out = new ByteWriter().putVarint(backup.sizeBytes()).putVarint(backup.copiedBytes());
+        out.putVarint(runNames.size());
+        runNames.forEach((number, name) -> out.putVarint(number).putString(name));
+        checkpoint.write(out);
+        renewLock();
+        store.put(keyOf(backup), FileSection.encode(DESCRIPTOR, out.toBytes()));
+    }
+
+    /** Reads a descriptor. Throws FILE_CORRUPTED or FILE_FORMAT_UNKNOWN. */
+    Descriptor read(BackupInfo backup) {
+        String key = keyOf(backup);
+        ByteReader in = new ByteReader(FileSection.decode(DESCRIPTOR, Path.of(key), readAll(key)), key);
+        BackupInfo info =
+                new BackupInfo(backup.id(), backup.createdMicros(), backup.point(), in.getVarint(), in.getVarint());
+        Map<Long, String> runNames = new HashMap<>();
+        for (int i = in.getCount(); i > 0; i--) {
+            runNames.put(in.getVarint(), in.getString());
+        }
+        if (!runNames.values().stream().allMatch(RUN_NAME.asMatchPredicate())) {
+            throw in.corruptionError("invalid run name");
+        }
+        return new Descriptor(info, runNames, in);
+    }
+
+    private byte[] readAll(String key) {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        store.read(key, content::writeBytes);
+        return content.toByteArray();
+    }
+
+    /** Copies an object to a new local file. */
+    void download(String key, Path file, boolean force) {
+        DirectoryStore.writeFile(env.files(), file, force, pieces -> store.read(key, pieces));
+    }
+
+    /** Returns the archive files. */
+    List<ArchiveFile> archiveFiles() {
+        return completed(ARCHIVE).stream()
+                .flatMap(name -> ArchiveFile.parse(name).stream())
+                .toList();
+    }
+
+    /** Deletes the backups outside a policy, and the files that no other backup needs. Requires the lock. */
+    void expire(RetentionPolicy policy) {
+        List<BackupInfo> backups = requireBackups();
+        int first = Math.max(0, backups.size() - policy.versions());
+        Duration age = policy.age();
+        // Recovery to the start of the period needs the last backup before it.
+        while (age != null
+                && first > 0
+                && DateTimes.toInstant(backups.get(first).createdMicros())
+                        .isAfter(env.clock().now().minus(age))) {
+            first--;
+        }
+        List<BackupInfo> retained = backups.subList(first, backups.size());
+        Set<String> neededRuns = new HashSet<>();
+        retained.forEach(backup -> neededRuns.addAll(read(backup).runNames().values()));
+        backups.subList(0, first).forEach(backup -> delete(keyOf(backup)));
+        deleteIf(BACKUPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
+        deleteIf(RUNS, name -> !neededRuns.contains(name));
+        deleteIf(ARCHIVE, name -> ArchiveFile.parse(name)
+                .filter(file -> retained.stream().allMatch(backup -> file.last().isWithin(backup.point())))
+                .isPresent());
+    }
+
+    private void deleteIf(String folder, Predicate<String> names) {
+        store.list(folder).keySet().stream().filter(names).forEach(name -> delete(folder + "/" + name));
+    }
+
+    private void delete(String key) {
+        renewLock();
+        store.delete(key);
+    }
+
+    /** Releases the lock, if any, and closes the store. */
+    @Override
+    public void close() {
+        try (store) {
+            if (lockKey != null) {
+                store.delete(lockKey);
+            }
+        }
+    }
+}

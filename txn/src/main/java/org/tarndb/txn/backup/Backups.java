@@ -1,0 +1,171 @@
+package org.tarndb.txn.backup;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.TimeSlice;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.snapshot.RetentionPolicy;
+
+/**
+ * The backup operations of a database. Each one runs in the calling thread and blocks no writer. All of them throw
+ * INSUFFICIENT_PRIVILEGE unless the policy allows the location, the errors of a {@link BackupStore}, or the
+ * cancellation error. Thread-safe.
+ */
+public final class Backups {
+    private final Env env;
+    private final CommitPipeline pipeline;
+    private final SortSpace sorts;
+    private final UUID nodeId;
+    private final @Nullable Archiver archiver;
+    private final Set<BackupJob> jobs = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean backingUp = new AtomicBoolean();
+
+    /** @param archiver the archiver, or null for an in-memory database */
+    public Backups(Env env, CommitPipeline pipeline, SortSpace sorts, UUID nodeId, @Nullable Archiver archiver) {
+        this.env = env;
+        this.pipeline = pipeline;
+        this.sorts = sorts;
+        this.nodeId = nodeId;
+        this.archiver = archiver;
+    }
+
+    /** Returns the ID under which the database owns repositories. All nodes of a cluster have the same. */
+    public UUID ownerId() {
+        LogPosition position = pipeline.position();
+        return position == null ? nodeId : position.databaseId();
+    }
+
+    /** Returns the archiver, or null for an in-memory database. */
+    public @Nullable Archiver archiver() {
+        return archiver;
+    }
+
+    /**
+     * Checks a new value of the {@code archive} property, and returns the value to store.
+     *
+     * @throws TarnException OBJECT_NOT_IN_STATE for an in-memory database, or INVALID_PARAMETER_VALUE
+     */
+    public String authorizeArchive(String address, ExternalAccess access) {
+        if (archiver == null) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "an in-memory database has no journal to archive");
+        }
+        BackupLocation location = new BackupLocation(address, null).authorize(access, env.files());
+        try {
+            return location.authorize(archiver.access, env.files()).address();
+        } catch (TarnException e) {
+            throw e.withDetail("Archiving runs with the properties of the connection that opened the database.");
+        }
+    }
+
+    private BackupJob start(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        BackupJob job = new BackupJob(
+                new BackupRepository(env, location, access, cancellation),
+                sorts.files(),
+                new TimeSlice(env, () -> pipeline.tip().csn()),
+                cancellation,
+                jobs::remove);
+        jobs.add(job);
+        return job;
+    }
+
+    /**
+     * Adds the newest confirmed version to a repository. The backup is durable on return.
+     *
+     * @param retention the backups to keep afterward, or null for all
+     * @throws TarnException BACKUP_TARGET_NOT_EMPTY, BACKUP_IN_PROGRESS, or FILE_CORRUPTED if a new run is damaged
+     */
+    public BackupInfo create(
+            BackupLocation location,
+            @Nullable RetentionPolicy retention,
+            ExternalAccess access,
+            Cancellation cancellation) {
+        access.requireWritable();
+        if (!backingUp.compareAndSet(false, true)) {
+            throw new TarnException(ErrorCode.BACKUP_IN_PROGRESS, "another backup of this database is in progress");
+        }
+        try (BackupJob job = start(location, access, cancellation)) {
+            job.repository.claim(ownerId());
+            job.repository.lock(nodeId);
+            BackupInfo backup;
+            try (Pin pin = sorts.stores().pin()) {
+                long nowMicros = DateTimes.toMicros(env.clock().now());
+                backup = job.backUp(pipeline.confirmedState(), nowMicros);
+            }
+            if (retention != null) {
+                job.repository.expire(retention);
+            }
+            return backup;
+        } finally {
+            backingUp.set(false);
+        }
+    }
+
+    /** Returns the backups in a repository, oldest first. A backup with a damaged descriptor has no sizes. */
+    public List<BackupInfo> list(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        try (BackupRepository repository = new BackupRepository(env, location, access, cancellation)) {
+            List<BackupInfo> backups = new ArrayList<>();
+            for (BackupInfo backup : repository.backups()) {
+                try {
+                    backups.add(repository.read(backup).info());
+                } catch (TarnException e) {
+                    FileErrors.requireDamage(e);
+                    backups.add(backup);
+                }
+            }
+            return backups;
+        }
+    }
+
+    /** Verifies every backup in a repository, and the continuity of its archive. Throws BACKUP_NOT_FOUND. */
+    public List<CheckResult> check(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        try (BackupJob job = start(location, access, cancellation)) {
+            return job.check();
+        }
+    }
+
+    /**
+     * Creates a new database from the repository of any database. An incomplete restore cannot be opened.
+     *
+     * @param directory a directory that is empty or does not exist
+     * @return the last commit in the new database, which is durable
+     * @throws TarnException BACKUP_NOT_FOUND, BACKUP_TARGET_NOT_EMPTY, RECOVERY_TARGET_UNREACHABLE or FILE_CORRUPTED
+     */
+    public CommitPoint restore(
+            BackupLocation location,
+            RecoveryTarget target,
+            String directory,
+            ExternalAccess access,
+            Cancellation cancellation) {
+        Path path = access.directoryToWrite(directory, env.files());
+        try (BackupJob job = start(location, access, cancellation)) {
+            return job.restore(target, path);
+        }
+    }
+
+    /** Returns the bytes that the running operations have copied or verified, or null if there are none. */
+    public @Nullable Long doneBytes() {
+        return jobs.stream().map(job -> job.doneBytes.get()).reduce(Long::sum).orElse(null);
+    }
+
+    /** Returns the bytes that the running operations are known to need, or null if there are none. */
+    public @Nullable Long totalBytes() {
+        return jobs.stream().map(job -> job.totalBytes.get()).reduce(Long::sum).orElse(null);
+    }
+}

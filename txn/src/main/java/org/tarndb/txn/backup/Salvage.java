@@ -1,0 +1,266 @@
+package org.tarndb.txn.backup;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.check.CheckResult;
+import org.tarndb.storage.check.TableCheck;
+import org.tarndb.storage.checkpoint.Checkpoint;
+import org.tarndb.storage.checkpoint.CheckpointStore;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.UserPath;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.journal.JournalSalvage;
+import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.lsm.StoreMaintenance;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.run.RunDirectory;
+import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.KeyGuard;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.recovery.Recovery;
+
+/** The copying of everything readable in a damaged database to a new one. Does not modify the source. */
+public final class Salvage {
+    /**
+     * A range of row keys in which rows may be missing, outdated, or present although they were deleted.
+     *
+     * @param description the table and the bounds as SQL values
+     */
+    public record LostRange(long tableId, KeyRange keys, String description) {}
+
+    /**
+     * The result of a salvage. Outside the lost ranges, the copy has exactly the source's rows as of a commit.
+     *
+     * @param rows the number of rows in the copy, by table
+     * @param losses the other losses: later commits, whole tables and removed constraints
+     */
+    public record Report(CommitPoint point, Map<TableName, Long> rows, List<LostRange> ranges, List<String> losses) {}
+
+    private final Env env;
+    private final DatabaseFiles source;
+    private final List<LostRange> ranges = new ArrayList<>();
+    private final List<String> losses = new ArrayList<>();
+    private final Set<Long> unreadableTableIds = new HashSet<>();
+    private DatabaseVersion version = DatabaseVersion.empty();
+
+    private Salvage(Env env, DatabaseFiles source) {
+        this.env = env;
+        this.source = source;
+    }
+
+    /**
+     * Salvages a closed database. An incomplete copy cannot be opened.
+     *
+     * @param target a directory outside the source that is empty or does not exist
+     * @throws TarnException FILE_CORRUPTED if the catalog is lost; CANNOT_CONNECT, DATABASE_IN_USE,
+     *     BACKUP_TARGET_NOT_EMPTY, FILE_FORMAT_UNKNOWN, DISK_FULL or IO_ERROR
+     */
+    public static Report run(Env env, Path directory, Path target) {
+        Path realSource = UserPath.resolveLinks(directory);
+        Path realTarget = UserPath.resolveLinks(target);
+        if (realSource != null && realTarget != null && realTarget.startsWith(realSource)) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "salvage target must be outside the source");
+        }
+        try (DatabaseFiles source = DatabaseFiles.openDamaged(env.files(), directory)) {
+            Salvage salvage = new Salvage(env, source);
+            DatabaseFiles.createCopy(env, target, salvage::copyTo);
+            return salvage.report();
+        }
+    }
+
+    private long copyTo(DatabaseFiles target) {
+        FileSystem files = env.files();
+        SortFiles sorts = SortFiles.in(files, target.temporaryDirectory());
+        StoreManager stores =
+                StoreManager.inDirectory(files, StorageOptions.defaults(), target.checkpointDirectory(), null);
+        CheckpointStore checkpoints = CheckpointStore.open(files, stores.directory(), target.databaseId());
+        // With a place for temporary runs, a run directory deletes nothing.
+        RunDirectory damaged = StoreManager.inDirectory(
+                        files, StorageOptions.defaults(), source.checkpointDirectory(), sorts)
+                .directory();
+        try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
+            Optional<Checkpoint> checkpoint = CheckpointStore.salvage(files, damaged);
+            checkpoint.ifPresent(found -> checkpoints.write(copyRows(found.version(), stores), found.properties()));
+            Recovery recovery = new Recovery(maintenance, sorts, true);
+            maintenance.sweep();
+            boolean complete = JournalSalvage.read(
+                    files, source.journalFiles(), recovery.version().csn(), (csn, record) -> replay(recovery, csn, record));
+            version = recovery.version();
+            if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
+                throw FileErrors.corrupted("database \"" + source.directory()
+                        + "\" cannot be salvaged: neither a manifest nor the start of the journal is readable");
+            }
+            if (checkpoint.map(Recovery::logPosition).isPresent()) {
+                losses.add("commits after " + CommitPoint.of(version) + ", if any: the Raft log was not read");
+            } else if (!complete) {
+                losses.add("commits after " + CommitPoint.of(version) + ", if any: the journal is damaged");
+            }
+            SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), stores);
+            version.catalog().tables().forEach(table -> buildIndexes(table, space));
+            version.catalog().tables().forEach(this::checkForeignKeys);
+            recovery.checkpointCopy(version.withCsnsOf(recovery.version()));
+            return version.csn();
+        } finally {
+            damaged.close(List.of());
+        }
+    }
+
+    /** Returns a version with the readable rows, in which no index has been built. */
+    private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
+        DatabaseVersion copy = damaged;
+        for (TableDef table : damaged.catalog().tables()) {
+            SortedStore stored = Objects.requireNonNull(damaged.table(table.id())).rows();
+            List<KeyRange> lost = new ArrayList<>();
+            TableVersion data = TableVersion.empty().withRows(stores.diskSpace(null).salvage(stored, lost::add));
+            for (IndexDef index : table.indexes()) {
+                data = data.withIndex(IndexVersion.startBuild(index.id()));
+            }
+            merge(lost).forEach(keys -> ranges.add(new LostRange(table.id(), keys, describe(table, keys))));
+            if (data.rows().isEmpty() && !stored.isEmpty()) {
+                unreadableTableIds.add(table.id());
+            }
+            copy = copy.withTable(table.id(), data);
+        }
+        return copy.withCsnsOf(damaged);
+    }
+
+    /** Merges the ranges that overlap or touch. All have two bounds, and include the upper one. */
+    private static List<KeyRange> merge(List<KeyRange> lost) {
+        lost.sort(Comparator.comparing(KeyRange::from, Arrays::compareUnsigned)
+                .thenComparing(range -> !range.fromInclusive()));
+        List<KeyRange> merged = new ArrayList<>();
+        for (KeyRange range : lost) {
+            KeyRange last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            if (last == null || Arrays.compareUnsigned(range.from(), last.to()) > 0) {
+                merged.add(range);
+            } else if (Arrays.compareUnsigned(range.to(), last.to()) > 0) {
+                merged.set(merged.size() - 1, new KeyRange(last.from(), last.fromInclusive(), range.to(), true));
+            }
+        }
+        return merged;
+    }
+
+    private static String describe(TableDef table, KeyRange keys) {
+        return "rows of table \"" + table.name() + "\" " + (keys.fromInclusive() ? "from " : "after ")
+                + table.describeKey(Objects.requireNonNull(keys.from())) + " through "
+                + table.describeKey(Objects.requireNonNull(keys.to()));
+    }
+
+    private static boolean replay(Recovery recovery, long csn, JournalRecord record) {
+        try {
+            recovery.apply(csn, record);
+            return true;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Builds the active indexes. Unfinished online builds start over when the copy is opened. */
+    private void buildIndexes(TableDef table, SortSpace space) {
+        for (IndexDef index : table.indexes()) {
+            TableVersion data = Objects.requireNonNull(version.table(table.id()));
+            if (index.isActive()) {
+                IndexEntries codec = table.entries(index);
+                try {
+                    SortedStore entries = IndexLoader.entries(
+                            codec, data.rows(), SortedStore.empty(), false, space, SortSpace.defaultBytes(), () -> {});
+                    if (index.unique() && IndexLoader.findDuplicate(codec, entries, () -> {}) != null) {
+                        removeIndex(table, index, "it has duplicate keys");
+                        continue;
+                    }
+                    space.stores().space(codec).spill(entries, () -> {});
+                    version = version.withTable(
+                            table.id(), data.withIndex(new IndexVersion(index.id(), entries, BuildCursor.END)));
+                } catch (TarnException e) {
+                    // An outdated row can make an index expression fail.
+                    if (!e.code().sqlState().startsWith("22")) {
+                        throw e;
+                    }
+                    removeIndex(table, index, e.primaryMessage());
+                }
+            }
+        }
+    }
+
+    private void removeIndex(TableDef table, IndexDef index, String reason) {
+        losses.add("index \"" + index.name() + "\" of table \"" + table.name() + "\": " + reason);
+        for (TableDef child : version.catalog().tables()) {
+            child.foreignKeys().stream()
+                    .filter(key -> key.referencedIndexId() == index.id() || key.supportingIndexId() == index.id())
+                    .forEach(key -> removeForeignKey(child, key, "its index was removed"));
+        }
+        drop(new CatalogChange.DropIndex(index));
+    }
+
+    private void checkForeignKeys(TableDef table) {
+        if (ranges.isEmpty() || table.foreignKeys().isEmpty()) {
+            return;
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            CheckResult result = TableCheck.checkForeignKey(version, table, key);
+            if (key.isActive() && !result.isOk()) {
+                removeForeignKey(table, key, result.status());
+            }
+        }
+    }
+
+    private void removeForeignKey(TableDef table, ForeignKeyDef key, String reason) {
+        losses.add("foreign key \"" + key.name() + "\" of table \"" + table.name() + "\": " + reason);
+        drop(new CatalogChange.DropForeignKey(table.id(), key.id()));
+        IndexDef supporting = table.index(key.supportingIndexId());
+        if (supporting != null && supporting.isOwnedByForeignKey()) {
+            drop(new CatalogChange.DropIndex(supporting));
+        }
+    }
+
+    private void drop(CatalogChange change) {
+        version = ChangeApplier.apply(version, Changes.ofCatalog(change), KeyGuard.NONE);
+    }
+
+    private Report report() {
+        Map<TableName, Long> rows = new LinkedHashMap<>();
+        for (TableDef table : version.catalog().tables()) {
+            if (!table.name().isTemporary()) {
+                rows.put(table.name(), Objects.requireNonNull(version.table(table.id())).rows().size());
+            }
+            if (unreadableTableIds.contains(table.id())) {
+                losses.add("table \"" + table.name() + "\": none of its checkpointed rows is readable");
+            }
+        }
+        ranges.removeIf(range -> version.table(range.tableId()) == null);
+        return new Report(CommitPoint.of(version), rows, List.copyOf(ranges), List.copyOf(losses));
+    }
+}
