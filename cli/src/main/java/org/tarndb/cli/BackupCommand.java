@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
-import org.tarndb.storage.env.UserPath;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -38,6 +38,11 @@ abstract class BackupCommand extends BaseCommand {
         void accept(ResultSet row) throws SQLException;
     }
 
+    private static String allowedEntry(String location) {
+        String uri = location.matches("\\w{2,}:/.*") ? location : Commands.expandHome(location).toUri().toString();
+        return uri.replace(",", "%2C").replace(";", "%3B");
+    }
+
     private static String quote(String text) {
         return "'" + text.replace("'", "''") + "'";
     }
@@ -51,10 +56,7 @@ abstract class BackupCommand extends BaseCommand {
     private void run(String database, List<String> locations, String sql, List<String> options, RowAction action)
             throws SQLException {
         DatabaseUrl url = DatabaseUrl.of(database)
-                .allowing(locations.stream()
-                        .map(location ->
-                                UserPath.toUri(location).toString().replace(",", "%2C").replace(";", "%3B"))
-                        .collect(Collectors.joining(",")));
+                .allowing(locations.stream().map(BackupCommand::allowedEntry).collect(Collectors.joining(",")));
         List<String> allOptions = new ArrayList<>(options);
         for (Map.Entry<String, String> option : storeOptions.entrySet()) {
             url = url.withDefault("object_store.backup." + option.getKey(), option.getValue());

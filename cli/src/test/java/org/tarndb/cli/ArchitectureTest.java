@@ -24,7 +24,7 @@ class ArchitectureTest {
     void onlyFileCheckAndFaultInjectionUseEngineInternals() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(CheckCommand|FaultyJournal)")
+                .haveNameNotMatching(".*\\.(CheckCommand|SalvageCommand|FaultyJournal)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
                         .and(resideOutsideOfPackages(

@@ -162,7 +162,8 @@ class DumpAndBackupTest {
         csv("DROP TABLE orders", path("a"));
         assertEquals(0, tarn("restore", path("backups"), path("b"), "--time", time));
         csv(dump(new StringWriter(), path("b"), "--table", "orders"), path("a"));
-        assertEquals(before, dump(new StringWriter(), path("a")));
+        // The sequence skips the rest of its block, as after a crash.
+        assertEquals(before.replace("seq', 2,", "seq', 32,"), dump(new StringWriter(), path("a")));
         assertEquals(1, tarn("dump", path("a"), "-t", "missing"));
     }
 
@@ -192,7 +193,7 @@ class DumpAndBackupTest {
         assertEquals(
                 1,
                 Commands.create(new TarnCommand()).setOut(new PrintWriter(out)).execute("salvage", path("a"), path("b")));
-        for (String text : List.of("(id)=(0) through (id)=(1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
+        for (String text : List.of("(id) = (0) through (id) = (1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
             assertTrue(out.toString().contains(text), out::toString);
         }
         assertEquals(before, contentsOf("a"));

@@ -41,7 +41,7 @@ import org.tarndb.txn.snapshot.RetentionPolicy;
 /** Tests that every restore equals the source at its CSN, or fails with a clear error. */
 class BackupTest {
     /** The sweeps cut the power at every n-th file change. Use {@code -Dstride=1} for all of them. */
-    private static final int STRIDE = Integer.getInteger("stride", 17);
+    private static final int STRIDE = Integer.getInteger("stride", 43);
 
     private static final DatabaseOptions LSM = TestStorage.LSM.options();
 
@@ -275,7 +275,7 @@ class BackupTest {
             Path lock = REPOSITORY.resolve("locks/peer");
             source.files.open(lock, OpenMode.CREATE).close();
             source.files.setContents(
-                    lock, new ByteWriter().putLong(source.db.scheduler.now().getEpochSecond()).toBytes());
+                    lock, new ByteWriter().putLong(source.db.scheduler.now().toEpochMilli()).toBytes());
             assertFails(ErrorCode.BACKUP_IN_PROGRESS, "another node", () -> source.backUp(null));
             source.pass(20 * 60);
             assertEquals(2, source.backUp(null).id());

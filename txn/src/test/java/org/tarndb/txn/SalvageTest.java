@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.KeyRange;
@@ -155,6 +157,27 @@ class SalvageTest {
             assertEquals(List.of(), report.losses());
             int lost = verify(source, image, report, "damaged");
             assertTrue(lost > 0 && lost < KEYS / 5, lost + " keys");
+        }
+    }
+
+    @Test
+    void appliesLargeRecordCompletelyOrNotAtAll() {
+        try (BackupFixture source = new BackupFixture(1, TestStorage.MEMORY.options())) {
+            long before = source.csn();
+            source.db.insert(LongStream.range(0, 15_000).mapToObj(a -> new Object[] {a, a}).toList());
+            for (boolean damaged : new boolean[] {false, true}) {
+                SimulatedFileSystem image = source.files.kill();
+                Path segment = databaseFiles(image).stream()
+                        .max(Comparator.comparingInt(file -> image.contents(file).length))
+                        .orElseThrow();
+                byte[] bytes = image.contents(segment);
+                bytes[JournalRecord.MAX_PART_BYTES + 10_000] ^= (byte) (damaged ? 1 : 0);
+                image.setContents(segment, bytes);
+                Salvage.Report report = Salvage.run(image.env(1), TestDatabase.DIRECTORY, TARGET);
+                assertEquals(damaged ? before : source.csn(), report.point().csn());
+                assertEquals(damaged ? 1 : 0, report.losses().size());
+                assertEquals(Map.of(TestDatabase.T, damaged ? 0L : 15_000L), report.rows());
+            }
         }
     }
 }

@@ -80,7 +80,7 @@ public final class CheckpointStore {
     /** Returns the newest checkpoint whose manifest is readable, even if its runs are not. Modifies nothing. */
     public static Optional<Checkpoint> salvage(FileSystem files, RunDirectory runs) {
         return files.list(runs.path()).stream()
-                .filter(path -> MANIFEST.matcher(nameOf(path)).matches())
+                .filter(path -> nameOf(path).endsWith(".manifest"))
                 .sorted(Comparator.reverseOrder())
                 .flatMap(path -> Stream.ofNullable(Checkpoint.salvage(files, path, runs)))
                 .findFirst();

@@ -102,17 +102,24 @@ final class BackupRepository implements AutoCloseable {
         lockKey = LOCKS + "/" + nodeId;
         putLock();
         for (String holder : completed(LOCKS)) {
-            if (!holder.equals(nodeId.toString())) {
-                byte[] time = readAll(LOCKS + "/" + holder);
-                Instant expiry = Instant.ofEpochSecond(new ByteReader(time, "backup lock " + holder).getLong())
-                        .plus(LEASE);
-                if (expiry.isAfter(renewed)) {
-                    throw new TarnException(
-                                    ErrorCode.BACKUP_IN_PROGRESS,
-                                    "another node is writing a backup to \"" + address + "\"")
-                            .withDetail("If that node has crashed, its lock expires at " + expiry + ".");
-                }
+            Instant expiry = holder.equals(nodeId.toString()) ? Instant.MIN : expiryOf(holder);
+            if (expiry.isAfter(renewed)) {
+                throw new TarnException(
+                                ErrorCode.BACKUP_IN_PROGRESS, "another node is writing a backup to \"" + address + "\"")
+                        .withDetail("If that node has crashed, its lock expires at " + expiry + ".");
             }
+        }
+    }
+
+    private Instant expiryOf(String holder) {
+        try {
+            long renewedMillis = new ByteReader(readAll(LOCKS + "/" + holder), "backup lock").getLong();
+            return Instant.ofEpochMilli(renewedMillis).plus(LEASE);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            return Instant.MIN; // The lock has just been released.
         }
     }
 
@@ -120,7 +127,7 @@ final class BackupRepository implements AutoCloseable {
         renewed = env.clock().now();
         store.put(
                 Objects.requireNonNull(lockKey),
-                new ByteWriter().putLong(renewed.getEpochSecond()).toBytes());
+                new ByteWriter().putLong(renewed.toEpochMilli()).toBytes());
     }
 
     /** Renews the lock if that is due. Throws BACKUP_IN_PROGRESS if it is about to expire. */

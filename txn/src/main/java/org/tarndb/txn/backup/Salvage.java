@@ -120,7 +120,7 @@ public final class Salvage {
                 throw FileErrors.corrupted("database \"" + source.directory()
                         + "\" cannot be salvaged: neither a manifest nor the start of the journal is readable");
             }
-            if (checkpoint.map(Recovery::logPosition).isPresent()) {
+            if (checkpoint.map(Recovery::logPosition).isPresent() || files.exists(source.directory().resolve("raft"))) {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the Raft log was not read");
             } else if (!complete) {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the journal is damaged");
@@ -192,7 +192,7 @@ public final class Salvage {
     private void buildIndexes(TableDef table, SortSpace space) {
         for (IndexDef index : table.indexes()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
-            if (index.isActive()) {
+            if (index.isActive() && current(table).index(index.id()) != null) {
                 IndexEntries codec = table.entries(index);
                 try {
                     SortedStore entries = IndexLoader.entries(
@@ -222,17 +222,18 @@ public final class Salvage {
                     .filter(key -> key.referencedIndexId() == index.id() || key.supportingIndexId() == index.id())
                     .forEach(key -> removeForeignKey(child, key, "its index was removed"));
         }
-        drop(new CatalogChange.DropIndex(index));
+        if (current(table).index(index.id()) != null) {
+            drop(new CatalogChange.DropIndex(index));
+        }
     }
 
     private void checkForeignKeys(TableDef table) {
-        if (ranges.isEmpty() || table.foreignKeys().isEmpty()) {
-            return;
-        }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            CheckResult result = TableCheck.checkForeignKey(version, table, key);
-            if (key.isActive() && !result.isOk()) {
-                removeForeignKey(table, key, result.status());
+            if (key.isActive() && !ranges.isEmpty()) {
+                CheckResult result = TableCheck.checkForeignKey(version, table, key);
+                if (!result.isOk()) {
+                    removeForeignKey(table, key, result.status());
+                }
             }
         }
     }
@@ -240,10 +241,17 @@ public final class Salvage {
     private void removeForeignKey(TableDef table, ForeignKeyDef key, String reason) {
         losses.add("foreign key \"" + key.name() + "\" of table \"" + table.name() + "\": " + reason);
         drop(new CatalogChange.DropForeignKey(table.id(), key.id()));
-        IndexDef supporting = table.index(key.supportingIndexId());
-        if (supporting != null && supporting.isOwnedByForeignKey()) {
+        TableDef changed = current(table);
+        IndexDef supporting = changed.index(key.supportingIndexId());
+        if (supporting != null
+                && supporting.isOwnedByForeignKey()
+                && changed.foreignKeys().stream().noneMatch(other -> other.supportingIndexId() == supporting.id())) {
             drop(new CatalogChange.DropIndex(supporting));
         }
+    }
+
+    private TableDef current(TableDef table) {
+        return Objects.requireNonNull(version.catalog().table(table.id()));
     }
 
     private void drop(CatalogChange change) {

@@ -21,7 +21,7 @@ final class ThreadedJournal implements Journal {
 
         @Override
         public JournalRecord record() {
-            return JournalRecord.of(new byte[0]);
+            return CommitRecord.encode(Changes.NONE);
         }
     };
 

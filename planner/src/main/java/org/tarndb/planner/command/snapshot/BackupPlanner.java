@@ -130,7 +130,7 @@ public final class BackupPlanner {
 
     private static CommandPlan restore(BackupLocation location, String directory, Map<String, String> options) {
         return Command.withResult("RESTORE", RESTORE_COLUMNS, session -> {
-            ZoneId zone = session.context().zone();
+            ZoneId zone = session.context().session().zone();
             RecoveryTarget target = new RecoveryTarget(
                     parse(options.get("backup"), SqlType.BIGINT, zone),
                     parse(options.get("csn"), SqlType.BIGINT, zone),

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.benchmarks.compare.BackupBenchmarkCommand;
 import org.tarndb.benchmarks.compare.CompareCommand;
 import org.tarndb.benchmarks.compare.Engine;
 import org.tarndb.benchmarks.compare.ReplicationCommand;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "tarn bench",
         subcommands = {
+            BackupBenchmarkCommand.class,
             CompareCommand.class,
             ReplicationCommand.class,
             ScaleCommand.class,

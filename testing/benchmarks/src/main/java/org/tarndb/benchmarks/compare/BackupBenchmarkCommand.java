@@ -1,0 +1,153 @@
+package org.tarndb.benchmarks.compare;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.TemporaryDirectory;
+import org.tarndb.cli.workload.Target;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code tarn bench backup} command. The database runs in this JVM, so {@code TARN_JAVA_OPTS} sets its heap. */
+@Command(name = "backup", description = "Measure a full backup, one after appending 1%%, and a restore.")
+public final class BackupBenchmarkCommand extends BaseCommand {
+    private static final int WRITERS = 2;
+    private static final int BASELINE_SECONDS = 3;
+
+    @Option(names = "--rows", paramLabel = "N", description = "Rows of about 100 bytes (default: 10000000).")
+    int rows = 10_000_000;
+
+    @Option(names = "--rate", paramLabel = "N", description = "Synced updates per second in total (default: 500).")
+    int rate = 500;
+
+    private final LongAdder writes = new LongAdder();
+    private volatile boolean stopWriters;
+
+    @Override
+    public Integer call() throws Exception {
+        require(rows >= 1_000 && rate >= WRITERS, "--rows must be at least 1000, and --rate at least " + WRITERS);
+        try (TemporaryDirectory directory = TemporaryDirectory.create();
+                TemporaryDirectory copies = TemporaryDirectory.create()) {
+            Target target = ScaleTrial.target(directory.path());
+            String location = "'" + copies.path().resolve("backups") + "'";
+            Path restored = copies.path().resolve("restored");
+            try (Connection connection = DriverManager.getConnection(target.url() + ";allowed_locations=" + copies.path());
+                    Statement statement = connection.createStatement()) {
+                console().println("Loading %,d rows; the heap has %d MB", rows, Runtime.getRuntime().maxMemory() >> 20);
+                Items.load(target, rows);
+                statement.execute("SET DATABASE archive " + location);
+                withWriters(target, "No backup", () -> {
+                    TimeUnit.SECONDS.sleep(BASELINE_SECONDS);
+                    return "";
+                });
+                withWriters(target, "Full backup", () -> backUp(statement, location));
+                append(target);
+                withWriters(target, "Backup after appending 1%", () -> backUp(statement, location));
+            }
+            long startNanos = System.nanoTime();
+            try (Connection tool = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + copies.path());
+                    Statement statement = tool.createStatement()) {
+                statement.execute("RESTORE FROM " + location + " TO '" + restored + "' WITH (backup = 1)");
+            }
+            console().println("Restore of the full backup and the archive: %.1f s", secondsSince(startNanos));
+            boolean equal = summary(target.url()).equals(summary("jdbc:tarn:" + restored));
+            console().println("The row count and the sum of the restored table are %s", equal ? "right" : "WRONG");
+            return equal ? 0 : 1;
+        }
+    }
+
+    private static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
+    }
+
+    private static String summary(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT count(*) || ' ' || sum(amount) FROM item")) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    private void append(Target target) throws SQLException {
+        try (Connection connection = target.connect();
+                PreparedStatement insert = connection.prepareStatement(Items.INSERT)) {
+            connection.setAutoCommit(false);
+            for (long id = rows; id < rows + rows / 100L; id++) {
+                Items.bind(insert, id).executeUpdate();
+                if (id % Items.BATCH_SIZE == 0) {
+                    connection.commit();
+                }
+            }
+            connection.commit();
+        }
+    }
+
+    private static String backUp(Statement statement, String location) throws SQLException {
+        try (ResultSet row = statement.executeQuery("BACKUP TO " + location)) {
+            row.next();
+            double copied = row.getLong("copied_bytes");
+            double total = row.getLong("bytes");
+            return String.format(
+                    Locale.ROOT, "copied %.1f of %.1f MB (%.1f%%); ", copied / 1e6, total / 1e6, 100 * copied / total);
+        }
+    }
+
+    /** Runs an operation beside the writers, and prints its result and their throughput during it. */
+    private void withWriters(Target target, String name, Callable<String> operation) throws Exception {
+        ExecutorService executor = Executors.newCachedThreadPool();
+        try {
+            stopWriters = false;
+            List<Future<?>> writers = new ArrayList<>();
+            for (int i = 0; i < WRITERS; i++) {
+                writers.add(executor.submit(() -> write(target)));
+            }
+            TimeUnit.SECONDS.sleep(BASELINE_SECONDS);
+            long startNanos = System.nanoTime();
+            writes.reset();
+            String result = operation.call();
+            double seconds = secondsSince(startNanos);
+            console()
+                    .println(
+                            "%s: %.1f s; %swriters reached %.1f%% of %d updates/s",
+                            name, seconds, result, 100 * writes.sum() / seconds / rate, rate);
+            stopWriters = true;
+            for (Future<?> writer : writers) {
+                writer.get();
+            }
+        } finally {
+            executor.shutdownNow();
+        }
+    }
+
+    /** Updates random rows on a fixed schedule, and returns true. */
+    private boolean write(Target target) throws SQLException, InterruptedException {
+        SplittableRandom random = new SplittableRandom();
+        try (Connection connection = target.connect();
+                PreparedStatement update = connection.prepareStatement(Items.UPDATE)) {
+            for (long due = System.nanoTime(); !stopWriters; due += TimeUnit.SECONDS.toNanos(WRITERS) / rate) {
+                TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+                update.setLong(1, random.nextLong(1_000_000_000));
+                update.setLong(2, random.nextLong(rows));
+                update.executeUpdate();
+                writes.increment();
+            }
+        }
+        return true;
+    }
+}
