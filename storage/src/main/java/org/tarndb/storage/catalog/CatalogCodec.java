@@ -464,7 +464,13 @@ public final class CatalogCodec {
         try {
             TypeKind kind = TypeKind.ofNumber(reader.getByte());
             return switch (kind) {
-                case ARRAY -> SqlType.array(readType(reader));
+                case ARRAY -> {
+                    SqlType element = readType(reader);
+                    if (element.kind() == TypeKind.ARRAY) {
+                        throw reader.corruptionError("invalid column type: nested array");
+                    }
+                    yield SqlType.array(element);
+                }
                 case ENUM -> SqlType.enumOf(readEnum(reader));
                 default -> SqlType.of(kind, reader.getInt() - 1, reader.getInt());
             };
