@@ -39,7 +39,9 @@ abstract class BackupCommand extends BaseCommand {
     }
 
     private static String allowedEntry(String location) {
-        String uri = location.matches("\\w{2,}:/.*") ? location : Commands.expandHome(location).toUri().toString();
+        String uri = location.matches("\\w{2,}:/.*")
+                ? location
+                : Commands.expandHome(location).toUri().toString();
         return uri.replace(",", "%2C").replace(";", "%3B");
     }
 
@@ -160,7 +162,9 @@ abstract class BackupCommand extends BaseCommand {
             console()
                     .println(
                             "%-8s %s: %s",
-                            ok ? "ok" : "PROBLEM", result.getString("object"), result.getString(ok ? "detail" : "status"));
+                            ok ? "ok" : "PROBLEM",
+                            result.getString("object"),
+                            result.getString(ok ? "detail" : "status"));
         }
     }
 

@@ -99,7 +99,8 @@ final class DumpCommand extends BaseCommand {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TIME ZONE 'UTC'");
             statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY");
-            try (ResultSet script = statement.executeQuery("SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {
+            try (ResultSet script = statement.executeQuery(
+                    "SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {
                 out.write("-- Tarn " + connection.getMetaData().getDatabaseProductVersion() + " database dump\n\n");
                 while (script.next()) {
                     writeStatement(connection, script.getString(1), out);

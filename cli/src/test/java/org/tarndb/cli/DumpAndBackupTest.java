@@ -154,9 +154,7 @@ class DumpAndBackupTest {
                         INSERT INTO customers VALUES (1);
                         INSERT INTO orders (customer, state) VALUES (1, 'open'), (1, 'paid');
                         SELECT clock_timestamp()
-                        """.formatted(path("backups")), path("a"))
-                .lines()
-                .reduce("", (earlier, later) -> later);
+                        """.formatted(path("backups")), path("a")).lines().reduce("", (earlier, later) -> later);
         String before = dump(new StringWriter(), path("a"));
         assertFalse(before.contains("backups"), "a copy must not inherit the archive");
         csv("DROP TABLE orders", path("a"));
@@ -192,8 +190,11 @@ class DumpAndBackupTest {
         StringWriter out = new StringWriter();
         assertEquals(
                 1,
-                Commands.create(new TarnCommand()).setOut(new PrintWriter(out)).execute("salvage", path("a"), path("b")));
-        for (String text : List.of("(id) = (0) through (id) = (1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
+                Commands.create(new TarnCommand())
+                        .setOut(new PrintWriter(out))
+                        .execute("salvage", path("a"), path("b")));
+        for (String text :
+                List.of("(id) = (0) through (id) = (1000)", "parent_code_key", "child_id_fkey", "child_code_fkey")) {
             assertTrue(out.toString().contains(text), out::toString);
         }
         assertEquals(before, contentsOf("a"));

@@ -133,7 +133,8 @@ class BackupTest {
             assertEquals(
                     TOTAL,
                     Sql.column(connection, "SELECT sum(amount) FROM account").get(0));
-            Sql.await(() -> Sql.column(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database")
+            Sql.await(() -> Sql.column(
+                            connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database")
                     .equals(List.of(true)));
             restore(connection, "backups", "latest", " WITH (backup = 1)");
             try (Connection latest = connect("latest")) {

@@ -427,7 +427,8 @@ class LsmEngineTest {
     void backupSpansCompaction() throws SQLException {
         load(0, 1000);
         Path target = DIRECTORY.resolveSibling("backup");
-        BackupLocation location = new BackupLocation(DIRECTORY.resolveSibling("backups").toString(), null);
+        BackupLocation location =
+                new BackupLocation(DIRECTORY.resolveSibling("backups").toString(), null);
         ExternalAccess all = ExternalAccess.allowing("*");
         Actor copier = scheduler.actor("backup", () -> {
             database.backups().create(location, null, all, Cancellation.never());

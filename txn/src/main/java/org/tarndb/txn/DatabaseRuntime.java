@@ -133,7 +133,13 @@ final class DatabaseRuntime {
 
         this.checkpointer = journal == null || stored == null
                 ? null
-                : new Checkpointer(env, pipeline, stored.maintenance(), journal, options.checkpointJournalBytes(), Objects.requireNonNull(archiver)::beforeCheckpoint);
+                : new Checkpointer(
+                        env,
+                        pipeline,
+                        stored.maintenance(),
+                        journal,
+                        options.checkpointJournalBytes(),
+                        Objects.requireNonNull(archiver)::beforeCheckpoint);
         this.scheduler = checkpointer != null || maintenance == null
                 ? checkpointer
                 : new InlineMaintenance(env.waits(), pipeline, maintenance);
@@ -147,7 +153,8 @@ final class DatabaseRuntime {
                         : SortFiles.in(env.files(), files.temporaryDirectory()),
                 memory,
                 stores);
-        this.backups = new Backups(env, pipeline, sorts, files == null ? env.entropy().nextUuid() : files.databaseId(), archiver);
+        this.backups = new Backups(
+                env, pipeline, sorts, files == null ? env.entropy().nextUuid() : files.databaseId(), archiver);
         this.context = new TransactionContext(
                 env,
                 pipeline,
@@ -164,7 +171,12 @@ final class DatabaseRuntime {
                 context::nextObjectId,
                 running);
         this.replica = journal instanceof ReplicatedJournal replicated
-                ? new Replica(context, replicated, Objects.requireNonNull(checkpointer), Objects.requireNonNull(archiver), Objects.requireNonNull(files))
+                ? new Replica(
+                        context,
+                        replicated,
+                        Objects.requireNonNull(checkpointer),
+                        Objects.requireNonNull(archiver),
+                        Objects.requireNonNull(files))
                 : null;
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
@@ -228,7 +240,8 @@ final class DatabaseRuntime {
             throw new TarnException(
                             ErrorCode.CLUSTER_MISMATCH,
                             "database \"" + files.directory() + "\" is a member of cluster " + position.clusterId())
-                    .withHint("Open it with the node and peers properties. Restoring a backup creates a standalone copy.");
+                    .withHint(
+                            "Open it with the node and peers properties. Restoring a backup creates a standalone copy.");
         }
         stored.checkpoints().removeLeftovers();
         long epoch = files.incrementOpenCount(

@@ -57,7 +57,10 @@ final class BackupFixture implements AutoCloseable {
     }
 
     private BackupFixture(
-            long seed, SimulatedFileSystem files, DatabaseOptions options, NavigableMap<Long, Map<Long, Object>> history) {
+            long seed,
+            SimulatedFileSystem files,
+            DatabaseOptions options,
+            NavigableMap<Long, Map<Long, Object>> history) {
         this.files = TestDatabase.withTemporaryDirectory(files);
         this.options = options.withExternalAccess(ALL);
         this.random = new Random(seed);

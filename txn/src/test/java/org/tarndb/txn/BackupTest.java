@@ -87,7 +87,8 @@ class BackupTest {
             source.pass(10);
             times.forEach((csn, micros) -> {
                 assertEquals(csn, source.restore(new RecoveryTarget(1L, csn, null)));
-                assertEquals(source.expected(csn), source.expected(source.restore(new RecoveryTarget(null, null, micros))));
+                assertEquals(
+                        source.expected(csn), source.expected(source.restore(new RecoveryTarget(null, null, micros))));
             });
             assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
             assertEquals(List.of(), source.check());
@@ -124,14 +125,18 @@ class BackupTest {
                 source.backUp(null);
             }
             source.backUp(new RetentionPolicy(1, Duration.ofSeconds(150)));
-            assertEquals(List.of(3L, 4L, 5L, 6L), source.list().stream().map(BackupInfo::id).toList());
+            assertEquals(
+                    List.of(3L, 4L, 5L, 6L),
+                    source.list().stream().map(BackupInfo::id).toList());
             assertEquals(source.csn(), source.restore(new RecoveryTarget(3L, null, null)));
             BackupInfo last = source.backUp(new RetentionPolicy(1, null));
             assertEquals(List.of(last), source.list());
             assertEquals(List.of(), filesIn(source, "archive"));
             assertEquals(
                     last.sizeBytes(),
-                    filesIn(source, "runs").stream().mapToLong(run -> source.files.contents(run).length).sum());
+                    filesIn(source, "runs").stream()
+                            .mapToLong(run -> source.files.contents(run).length)
+                            .sum());
             assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
         }
     }
@@ -256,7 +261,9 @@ class BackupTest {
                     if (lostCommits) {
                         diverged++;
                         assertFails(
-                                ErrorCode.RECOVERY_TARGET_UNREACHABLE, "gap", () -> reopened.restore(RecoveryTarget.LATEST));
+                                ErrorCode.RECOVERY_TARGET_UNREACHABLE,
+                                "gap",
+                                () -> reopened.restore(RecoveryTarget.LATEST));
                     }
                 }
             }
@@ -268,14 +275,26 @@ class BackupTest {
     void repositoryHasOneOwnerAndOneWriter() {
         try (BackupFixture source = archiving(1, LSM);
                 Database other = Database.openInMemory("other", source.files.env(1), DatabaseOptions.defaults())) {
-            assertFails(ErrorCode.BACKUP_TARGET_NOT_EMPTY, "another database", () -> other.backups()
-                    .create(LOCATION, null, ALL, Cancellation.never()));
-            assertFails(ErrorCode.BACKUP_TARGET_NOT_EMPTY, "not empty", () -> other.backups()
-                    .create(new BackupLocation(TestDatabase.DIRECTORY.toString(), null), null, ALL, Cancellation.never()));
+            assertFails(
+                    ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                    "another database",
+                    () -> other.backups().create(LOCATION, null, ALL, Cancellation.never()));
+            assertFails(
+                    ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                    "not empty",
+                    () -> other.backups()
+                            .create(
+                                    new BackupLocation(TestDatabase.DIRECTORY.toString(), null),
+                                    null,
+                                    ALL,
+                                    Cancellation.never()));
             Path lock = REPOSITORY.resolve("locks/peer");
             source.files.open(lock, OpenMode.CREATE).close();
             source.files.setContents(
-                    lock, new ByteWriter().putLong(source.db.scheduler.now().toEpochMilli()).toBytes());
+                    lock,
+                    new ByteWriter()
+                            .putLong(source.db.scheduler.now().toEpochMilli())
+                            .toBytes());
             assertFails(ErrorCode.BACKUP_IN_PROGRESS, "another node", () -> source.backUp(null));
             source.pass(20 * 60);
             assertEquals(2, source.backUp(null).id());
@@ -325,9 +344,11 @@ class BackupTest {
             image.pass(10);
             assertEquals(List.of(), image.check());
             for (BackupInfo backup : backups) {
-                assertEquals(backup.point().csn(), image.restore(atCsn(backup.point().csn())));
+                assertEquals(
+                        backup.point().csn(), image.restore(atCsn(backup.point().csn())));
             }
-            assertEquals(image.csn(), image.restore(new RecoveryTarget(backups.get(0).id(), null, null)));
+            assertEquals(
+                    image.csn(), image.restore(new RecoveryTarget(backups.get(0).id(), null, null)));
             image.backUp(new RetentionPolicy(1, null));
             try (BackupFixture again = image.reopen(image.files.crash(lastBackup))) {
                 assertEquals(image.csn(), again.restore(RecoveryTarget.LATEST));
@@ -346,7 +367,8 @@ class BackupTest {
                 SimulatedFileSystem files = source.files.kill();
                 files.cutPowerAt(files.changes() + cut);
                 try (Database tool = Database.openInMemory("tool", files.env(1), DatabaseOptions.defaults())) {
-                    tool.backups().restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                    tool.backups()
+                            .restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
                     succeeded = true;
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.IO_ERROR, e.code());
@@ -355,7 +377,8 @@ class BackupTest {
                     if (succeeded || image.exists(target.resolve("tarn.identity"))) {
                         assertEquals(source.expected(source.csn()), BackupFixture.read(image, target));
                     } else if (!image.list(target).stream().allMatch(path -> path.endsWith("tarn.lock"))) {
-                        assertFails(ErrorCode.CANNOT_CONNECT, "incomplete", () -> Database.open(target, image.env(1), LSM));
+                        assertFails(
+                                ErrorCode.CANNOT_CONNECT, "incomplete", () -> Database.open(target, image.env(1), LSM));
                     }
                 }
             }
@@ -387,7 +410,10 @@ class BackupTest {
             for (SimulatedCluster.Node node : cluster.nodes) {
                 node.run(node.replica()::checkpoint);
                 Path target = BackupFixture.newDirectory();
-                node.db.database.backups().restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                node.db
+                        .database
+                        .backups()
+                        .restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
                 assertEquals(expected, BackupFixture.read(TestDatabase.withTemporaryDirectory(node.files), target));
             }
         }

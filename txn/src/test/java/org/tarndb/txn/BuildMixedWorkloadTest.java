@@ -283,9 +283,14 @@ class BuildMixedWorkloadTest {
             Path target = Path.of("/restored" + backups++).toAbsolutePath();
             trace.add("backup of " + confirmed.csn());
             Backups service = db.database.backups();
-            service.create(BackupFixture.LOCATION, new RetentionPolicy(1, null), BackupFixture.ALL, Cancellation.never());
+            service.create(
+                    BackupFixture.LOCATION, new RetentionPolicy(1, null), BackupFixture.ALL, Cancellation.never());
             CommitPoint restored = service.restore(
-                    BackupFixture.LOCATION, RecoveryTarget.LATEST, target.toString(), BackupFixture.ALL, Cancellation.never());
+                    BackupFixture.LOCATION,
+                    RecoveryTarget.LATEST,
+                    target.toString(),
+                    BackupFixture.ALL,
+                    Cancellation.never());
             assertEquals(confirmed.csn(), restored.csn());
             try (DeterministicScheduler other = new DeterministicScheduler(1)) {
                 Env env = new Env(files, other, other, other, Entropy.system());

@@ -35,7 +35,8 @@ class SalvageTest {
     /** Creates a database with several layers, a unique index, and commits that only the journal has. */
     private static BackupFixture create(long seed) {
         StorageOptions storage = new StorageOptions(seed % 4 == 1 ? TableEngine.MEMORY : TableEngine.LSM, 64 << 10, 0);
-        BackupFixture source = new BackupFixture(seed, DatabaseOptions.defaults().withStorage(storage));
+        BackupFixture source =
+                new BackupFixture(seed, DatabaseOptions.defaults().withStorage(storage));
         source.db.startBuild("I", true);
         for (int rows : new int[] {2500, 300, 200}) {
             source.write(rows, KEYS);
@@ -51,7 +52,9 @@ class SalvageTest {
     }
 
     private static List<Path> databaseFiles(SimulatedFileSystem files) {
-        return files.allFiles().stream().filter(file -> file.startsWith(TestDatabase.DIRECTORY)).toList();
+        return files.allFiles().stream()
+                .filter(file -> file.startsWith(TestDatabase.DIRECTORY))
+                .toList();
     }
 
     private static Map<Path, ByteBuffer> contents(SimulatedFileSystem files) {
@@ -118,7 +121,11 @@ class SalvageTest {
                     }
                     Map<Path, ByteBuffer> before = contents(image);
                     try {
-                        verify(source, image, Salvage.run(image.env(seed), TestDatabase.DIRECTORY, TARGET), "seed " + seed);
+                        verify(
+                                source,
+                                image,
+                                Salvage.run(image.env(seed), TestDatabase.DIRECTORY, TARGET),
+                                "seed " + seed);
                     } catch (TarnException e) {
                         assertTrue(e.toString().contains("neither a manifest nor"), "seed " + seed + ": " + e);
                         refused++;
@@ -139,7 +146,10 @@ class SalvageTest {
             assertEquals(0, verify(source, intact, report, "intact"));
 
             SimulatedFileSystem image = source.files.kill();
-            Path largestRun = Objects.requireNonNull(source.db.database.confirmedVersion().table(source.db.table().id()))
+            Path largestRun = Objects.requireNonNull(source.db
+                            .database
+                            .confirmedVersion()
+                            .table(source.db.table().id()))
                     .rows()
                     .runs()
                     .stream()
@@ -164,7 +174,9 @@ class SalvageTest {
     void appliesLargeRecordCompletelyOrNotAtAll() {
         try (BackupFixture source = new BackupFixture(1, TestStorage.MEMORY.options())) {
             long before = source.csn();
-            source.db.insert(LongStream.range(0, 15_000).mapToObj(a -> new Object[] {a, a}).toList());
+            source.db.insert(LongStream.range(0, 15_000)
+                    .mapToObj(a -> new Object[] {a, a})
+                    .toList());
             for (boolean damaged : new boolean[] {false, true}) {
                 SimulatedFileSystem image = source.files.kill();
                 Path segment = databaseFiles(image).stream()

@@ -119,7 +119,7 @@ class ClusterTest {
             cluster.stop(node);
             assertRejected(node, "", "member of cluster");
             cluster.run(cluster.leader(), "INSERT INTO t (txn) VALUES (tarn_transaction_id())");
-            cluster.start(node, "abc", PATIENT);
+            cluster.start(node, "abc", PATIENT + ";allowed_locations=*");
             cluster.run(node, "TABLE t");
         }
         for (String node : List.of("a", "b", "c")) {

@@ -318,7 +318,9 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         QualifiedName name = context.qualifiedName() == null ? null : builders.names.qualified(context.qualifiedName());
         List<QualifiedName> tables = context.selectedTables() == null
                 ? List.of()
-                : context.selectedTables().qualifiedName().stream().map(builders.names::qualified).toList();
+                : context.selectedTables().qualifiedName().stream()
+                        .map(builders.names::qualified)
+                        .toList();
         return new ShowCatalog(ShowCatalog.Kind.valueOf(keywords), name, tables, source.position(context));
     }
 

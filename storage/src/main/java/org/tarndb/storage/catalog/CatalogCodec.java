@@ -474,7 +474,7 @@ public final class CatalogCodec {
                 case ENUM -> SqlType.enumOf(readEnum(reader));
                 default -> SqlType.of(kind, reader.getInt() - 1, reader.getInt());
             };
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw reader.corruptionError("invalid column type: " + e.getMessage());
         }
     }

@@ -150,7 +150,12 @@ public final class DatabaseVersion {
         return table == null
                 ? this
                 : new DatabaseVersion(
-                        csn, commitMicros, catalog, positions, tables.with(tableId, new Entry(table, rowsCsn)), changedTables);
+                        csn,
+                        commitMicros,
+                        catalog,
+                        positions,
+                        tables.with(tableId, new Entry(table, rowsCsn)),
+                        changedTables);
     }
 
     /** Returns a copy with the CSNs of a version that has the same tables and rows, possibly stored differently. */
@@ -182,7 +187,8 @@ public final class DatabaseVersion {
         long rowsCsn = old != null && old.table.rows() == table.rows() ? old.rowsCsn : UNASSIGNED;
         boolean firstChange = old == null || old.rowsCsn != rowsCsn;
         return new DatabaseVersion(
-                csn, commitMicros,
+                csn,
+                commitMicros,
                 old != null && old.table.hasSameCursors(table) ? catalog : new Catalogs(catalog()),
                 positions,
                 tables.with(tableId, new Entry(table, rowsCsn)),

@@ -20,8 +20,9 @@ import org.tarndb.storage.sort.SortFiles;
  * among the intact files that contain the commit. Not thread-safe.
  */
 final class ArchiveReader implements AutoCloseable {
-    private static final Comparator<ArchiveFile> LATEST_FIRST =
-            Comparator.comparing(ArchiveFile::last).thenComparing(ArchiveFile::previous).reversed();
+    private static final Comparator<ArchiveFile> LATEST_FIRST = Comparator.comparing(ArchiveFile::last)
+            .thenComparing(ArchiveFile::previous)
+            .reversed();
 
     private final BackupRepository repository;
     private final SortFiles temporary;

@@ -355,7 +355,8 @@ public final class Archiver implements AutoCloseable {
         wake.set();
         Threads.Handle running = thread;
         if (running != null
-                && !env.waits().awaitUninterruptibly(running.ended(), env.clock().deadlineAfter(CLOSE_TIMEOUT_NANOS))) {
+                && !env.waits()
+                        .awaitUninterruptibly(running.ended(), env.clock().deadlineAfter(CLOSE_TIMEOUT_NANOS))) {
             cancellation.cancel(new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed"));
             env.waits().awaitUninterruptibly(running.ended());
         }

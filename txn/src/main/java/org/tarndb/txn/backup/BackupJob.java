@@ -106,7 +106,11 @@ final class BackupJob implements AutoCloseable {
             Map<Long, String> names = new TreeMap<>();
             checkpoint.runs().forEach(run -> names.put(run.number(), nameOf(run, run.number() > lastNumber)));
             upload(checkpoint.runs(), names);
-            long id = repository.backups().stream().mapToLong(BackupInfo::id).max().orElse(0) + 1;
+            long id = repository.backups().stream()
+                            .mapToLong(BackupInfo::id)
+                            .max()
+                            .orElse(0)
+                    + 1;
             BackupInfo backup =
                     new BackupInfo(id, createdMicros, CommitPoint.of(version), checkpoint.sizeBytes(), doneBytes.get());
             repository.putDescriptor(backup, names, checkpoint);
@@ -177,8 +181,9 @@ final class BackupJob implements AutoCloseable {
     private BackupInfo selectBackup(RecoveryTarget target) {
         List<BackupInfo> backups = repository.requireBackups();
         Long id = target.backupId();
-        List<BackupInfo> named =
-                backups.stream().filter(backup -> id == null || backup.id() == id).toList();
+        List<BackupInfo> named = backups.stream()
+                .filter(backup -> id == null || backup.id() == id)
+                .toList();
         if (named.isEmpty()) {
             throw new TarnException(
                     ErrorCode.BACKUP_NOT_FOUND, "backup " + id + " does not exist in \"" + repository.address + "\"");
@@ -254,7 +259,8 @@ final class BackupJob implements AutoCloseable {
         Set<String> intactRuns = new HashSet<>();
         for (BackupInfo backup : backups) {
             String status = statusOf(() -> checkRuns(repository.read(backup), intactRuns));
-            results.add(new CheckResult(status, "backup " + backup.id(), 0, backup.point().toString()));
+            results.add(new CheckResult(
+                    status, "backup " + backup.id(), 0, backup.point().toString()));
         }
         repository.archiveFiles().stream()
                 .mapToLong(file -> file.previous().csn())

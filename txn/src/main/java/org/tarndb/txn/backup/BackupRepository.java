@@ -149,7 +149,11 @@ final class BackupRepository implements AutoCloseable {
                 .map(BACKUP_NAME::matcher)
                 .filter(Matcher::matches)
                 .map(name -> new BackupInfo(
-                        Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), CommitPoint.parse(name, 3), -1, -1))
+                        Long.parseLong(name.group(1)),
+                        Long.parseLong(name.group(2)),
+                        CommitPoint.parse(name, 3),
+                        -1,
+                        -1))
                 .sorted(Comparator.comparingLong(BackupInfo::id))
                 .toList();
     }
@@ -235,9 +239,12 @@ final class BackupRepository implements AutoCloseable {
         backups.subList(0, first).forEach(backup -> delete(keyOf(backup)));
         deleteIf(BACKUPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
         deleteIf(RUNS, name -> !neededRuns.contains(name));
-        deleteIf(ARCHIVE, name -> ArchiveFile.parse(name)
-                .filter(file -> retained.stream().allMatch(backup -> file.last().isWithin(backup.point())))
-                .isPresent());
+        deleteIf(
+                ARCHIVE,
+                name -> ArchiveFile.parse(name)
+                        .filter(file ->
+                                retained.stream().allMatch(backup -> file.last().isWithin(backup.point())))
+                        .isPresent());
     }
 
     private void deleteIf(String folder, Predicate<String> names) {

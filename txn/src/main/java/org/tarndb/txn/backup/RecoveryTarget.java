@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param csn the last CSN to include, or null
  * @param micros the time after which no commit is included, in microseconds since 1970, or null
  */
-public record RecoveryTarget(@Nullable Long backupId, @Nullable Long csn, @Nullable Long micros) {
+public record RecoveryTarget(
+        @Nullable Long backupId,
+        @Nullable Long csn,
+        @Nullable Long micros) {
     public static final RecoveryTarget LATEST = new RecoveryTarget(null, null, null);
 
     boolean includes(CommitPoint point) {

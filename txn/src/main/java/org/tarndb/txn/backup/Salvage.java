@@ -114,13 +114,17 @@ public final class Salvage {
             Recovery recovery = new Recovery(maintenance, sorts, true);
             maintenance.sweep();
             boolean complete = JournalSalvage.read(
-                    files, source.journalFiles(), recovery.version().csn(), (csn, record) -> replay(recovery, csn, record));
+                    files,
+                    source.journalFiles(),
+                    recovery.version().csn(),
+                    (csn, record) -> replay(recovery, csn, record));
             version = recovery.version();
             if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
                 throw FileErrors.corrupted("database \"" + source.directory()
                         + "\" cannot be salvaged: neither a manifest nor the start of the journal is readable");
             }
-            if (checkpoint.map(Recovery::logPosition).isPresent() || files.exists(source.directory().resolve("raft"))) {
+            if (checkpoint.map(Recovery::logPosition).isPresent()
+                    || files.exists(source.directory().resolve("raft"))) {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the Raft log was not read");
             } else if (!complete) {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the journal is damaged");
@@ -139,9 +143,11 @@ public final class Salvage {
     private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
         DatabaseVersion copy = damaged;
         for (TableDef table : damaged.catalog().tables()) {
-            SortedStore stored = Objects.requireNonNull(damaged.table(table.id())).rows();
+            SortedStore stored =
+                    Objects.requireNonNull(damaged.table(table.id())).rows();
             List<KeyRange> lost = new ArrayList<>();
-            TableVersion data = TableVersion.empty().withRows(stores.diskSpace(null).salvage(stored, lost::add));
+            TableVersion data =
+                    TableVersion.empty().withRows(stores.diskSpace(null).salvage(stored, lost::add));
             for (IndexDef index : table.indexes()) {
                 data = data.withIndex(IndexVersion.startBuild(index.id()));
             }
@@ -262,7 +268,9 @@ public final class Salvage {
         Map<TableName, Long> rows = new LinkedHashMap<>();
         for (TableDef table : version.catalog().tables()) {
             if (!table.name().isTemporary()) {
-                rows.put(table.name(), Objects.requireNonNull(version.table(table.id())).rows().size());
+                rows.put(
+                        table.name(),
+                        Objects.requireNonNull(version.table(table.id())).rows().size());
             }
             if (unreadableTableIds.contains(table.id())) {
                 losses.add("table \"" + table.name() + "\": none of its checkpointed rows is readable");

@@ -114,7 +114,9 @@ final class CommitOrder {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
-        DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()));
+        DatabaseVersion version = preparation.isLocal()
+                ? changed.withCsnsOf(before)
+                : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()));
         JournalRecord record = journal != null ? preparation.record() : null;
         if (record != null) {
             CommitRecord.setCommitMicros(record, version.commitMicros());

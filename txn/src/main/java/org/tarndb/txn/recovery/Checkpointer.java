@@ -102,7 +102,12 @@ public final class Checkpointer implements MaintenanceScheduler {
      * @param beforeCheckpoint receives each version before its checkpoint; throws to keep its journal records
      */
     public Checkpointer(
-            Env env, CommitPipeline pipeline, StoreMaintenance maintenance, Journal journal, long journalBytes, Consumer<DatabaseVersion> beforeCheckpoint) {
+            Env env,
+            CommitPipeline pipeline,
+            StoreMaintenance maintenance,
+            Journal journal,
+            long journalBytes,
+            Consumer<DatabaseVersion> beforeCheckpoint) {
         this.beforeCheckpoint = beforeCheckpoint;
         this.env = env;
         this.pipeline = pipeline;

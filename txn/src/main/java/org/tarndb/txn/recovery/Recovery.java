@@ -117,7 +117,8 @@ public final class Recovery {
 
     /** Returns the checkpoint properties of a database that belongs to no cluster. */
     public static byte[] standaloneProperties(DatabaseVersion version, TransactionOutcomes outcomes) {
-        return CheckpointProperties.of(new ConfirmedState(version, version.csn(), outcomes)).encode();
+        return CheckpointProperties.of(new ConfirmedState(version, version.csn(), outcomes))
+                .encode();
     }
 
     /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */

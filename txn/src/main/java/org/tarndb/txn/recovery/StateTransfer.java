@@ -134,7 +134,8 @@ public final class StateTransfer implements AutoCloseable {
                 version = version.withTable(table.id(), readTable(table, header))
                         .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
             }
-            return new ConfirmedState(version.withCommit(csn, commitMicros), csn, properties.outcomes(), properties.logPosition());
+            return new ConfirmedState(
+                    version.withCommit(csn, commitMicros), csn, properties.outcomes(), properties.logPosition());
         }
 
         private TableVersion readTable(TableDef table, ByteReader header) {

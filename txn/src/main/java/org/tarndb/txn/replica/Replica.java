@@ -53,7 +53,11 @@ public final class Replica {
     private long spentTerm;
 
     public Replica(
-            TransactionContext context, ReplicatedJournal journal, Checkpointer checkpointer, Archiver archiver, DatabaseFiles files) {
+            TransactionContext context,
+            ReplicatedJournal journal,
+            Checkpointer checkpointer,
+            Archiver archiver,
+            DatabaseFiles files) {
         this.archiver = archiver;
         this.context = context;
         this.pipeline = context.pipeline;

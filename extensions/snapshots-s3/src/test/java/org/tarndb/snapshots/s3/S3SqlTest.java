@@ -282,7 +282,8 @@ class S3SqlTest {
                     "SET DATABASE archive " + location,
                     "CHECKPOINT",
                     "BACKUP TO " + location + with);
-            assertEquals(List.of("0"), sql.column("copied_bytes", "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with));
+            assertEquals(
+                    List.of("0"), sql.column("copied_bytes", "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with));
             assertEquals(List.of("2"), sql.column("backup", "SHOW BACKUPS FROM " + location + with));
             sql.run("DELETE FROM t WHERE n > 4000");
         }
@@ -290,7 +291,9 @@ class S3SqlTest {
             assertEquals(List.of("OK", "OK"), sql.column("status", "CHECK BACKUPS FROM " + location + with));
             sql.run("RESTORE FROM " + location + " TO '" + directory.resolve("copy") + "'" + with);
             assertEquals(
-                    "42710", assertThrows(SQLException.class, () -> sql.run("BACKUP TO " + location + with)).getSQLState());
+                    "42710",
+                    assertThrows(SQLException.class, () -> sql.run("BACKUP TO " + location + with))
+                            .getSQLState());
         }
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("copy"), properties)) {
             assertEquals(List.of("4000"), sql.query("SELECT count(*) FROM t"));

@@ -11,7 +11,8 @@ import org.tarndb.parser.ast.QualifiedName;
  * @param name the table or view, or null if the statement applies to the whole database
  * @param tables the tables to which SHOW CREATE DATABASE is limited, or an empty list
  */
-public record ShowCatalog(Kind kind, @Nullable QualifiedName name, List<QualifiedName> tables, Position position) implements Statement {
+public record ShowCatalog(Kind kind, @Nullable QualifiedName name, List<QualifiedName> tables, Position position)
+        implements Statement {
     /** The statement's keywords. */
     public enum Kind {
         SHOW_TABLES,

@@ -178,7 +178,10 @@ public final class DdlPlanner {
             DatabaseProperty property = DatabaseProperty.forName(node.name().text());
             String value = SettingValues.of(node.name().text(), node.value());
             if (value != null && property == DatabaseProperty.ARCHIVE) {
-                value = ddl.session().database().backups().authorizeArchive(value, ddl.session().context().externalAccess());
+                value = ddl.session()
+                        .database()
+                        .backups()
+                        .authorizeArchive(value, ddl.session().context().externalAccess());
             } else if (value != null && property == DatabaseProperty.ARCHIVE_OBJECT_STORE) {
                 ddl.session().database().externalAccess().objectStore(value); // Rejects an undefined name.
             }

@@ -89,7 +89,8 @@ final class DdlScript {
         script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
-        catalog.withoutArchive().properties()
+        catalog.withoutArchive()
+                .properties()
                 .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));
         return script.statements;
     }

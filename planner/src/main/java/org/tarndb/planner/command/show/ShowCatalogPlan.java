@@ -61,8 +61,9 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     }
 
     private List<String> dump(Catalog catalog) {
-        List<SchemaObject> selected =
-                node.tables().stream().map(new NameResolver(catalog, path)::requireRelation).toList();
+        List<SchemaObject> selected = node.tables().stream()
+                .map(new NameResolver(catalog, path)::requireRelation)
+                .toList();
         return selected.isEmpty()
                 ? DdlScript.ofDatabase(catalog, database.sequences())
                 : DdlScript.ofRelations(catalog, selected, database.sequences());

@@ -40,7 +40,8 @@ public final class BackupPlanner {
             ListRows.number("copied_bytes"));
     private static final List<ResultColumn> CHECK_COLUMNS =
             List.of(ListRows.text("status"), ListRows.text("object"), ListRows.text("detail"));
-    private static final List<ResultColumn> RESTORE_COLUMNS = List.of(ListRows.number("csn"), ResultColumn.of("committed", SqlType.TIMESTAMP_TZ));
+    private static final List<ResultColumn> RESTORE_COLUMNS =
+            List.of(ListRows.number("csn"), ResultColumn.of("committed", SqlType.TIMESTAMP_TZ));
 
     private BackupPlanner() {}
 
@@ -88,7 +89,8 @@ public final class BackupPlanner {
         return new Command("BACKUP", BACKUP_COLUMNS, CommandArgument.parameterTypes(versions, age), session -> {
             RetentionPolicy retention = retain == null
                     ? null
-                    : ScheduleArguments.retentionPolicy(versions, age, session.context().parameters());
+                    : ScheduleArguments.retentionPolicy(
+                            versions, age, session.context().parameters());
             return rowsOf(List.of(session.database()
                     .backups()
                     .create(location, retention, session.context().externalAccess(), session.cancellation())));
@@ -96,9 +98,12 @@ public final class BackupPlanner {
     }
 
     private static CommandPlan show(BackupLocation location) {
-        return Command.withResult("SHOW BACKUPS", BACKUP_COLUMNS, session -> rowsOf(session.database()
-                .backups()
-                .list(location, session.context().externalAccess(), session.cancellation())));
+        return Command.withResult(
+                "SHOW BACKUPS",
+                BACKUP_COLUMNS,
+                session -> rowsOf(session.database()
+                        .backups()
+                        .list(location, session.context().externalAccess(), session.cancellation())));
     }
 
     private static ListRows rowsOf(List<BackupInfo> backups) {

@@ -46,9 +46,13 @@ public final class BackupBenchmarkCommand extends BaseCommand {
             Target target = ScaleTrial.target(directory.path());
             String location = "'" + copies.path().resolve("backups") + "'";
             Path restored = copies.path().resolve("restored");
-            try (Connection connection = DriverManager.getConnection(target.url() + ";allowed_locations=" + copies.path());
+            try (Connection connection =
+                            DriverManager.getConnection(target.url() + ";allowed_locations=" + copies.path());
                     Statement statement = connection.createStatement()) {
-                console().println("Loading %,d rows; the heap has %d MB", rows, Runtime.getRuntime().maxMemory() >> 20);
+                console()
+                        .println(
+                                "Loading %,d rows; the heap has %d MB",
+                                rows, Runtime.getRuntime().maxMemory() >> 20);
                 Items.load(target, rows);
                 statement.execute("SET DATABASE archive " + location);
                 withWriters(target, "No backup", () -> {
