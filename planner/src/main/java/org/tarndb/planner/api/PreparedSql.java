@@ -14,6 +14,11 @@ public interface PreparedSql {
 
     StatementKind kind();
 
+    /** Returns whether a successful execution may have changed something, which an error in its rows does not undo. */
+    default boolean hasEffects() {
+        return true;
+    }
+
     /** Returns the result columns, which are empty unless the statement is a {@link StatementKind#QUERY}. */
     List<ResultColumn> columns();
 

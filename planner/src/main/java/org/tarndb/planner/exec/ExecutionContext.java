@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
@@ -41,6 +43,7 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Integer, @Nullable Object[]> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
+        private boolean orderSensitive;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
@@ -136,6 +139,25 @@ public final class ExecutionContext implements PooledContext {
 
     public void setRowGoal(long rows) {
         bindings.rowGoal = rows;
+    }
+
+    /**
+     * Returns how many rows an operator may evaluate some expressions for at a time. PostgreSQL passes each row through
+     * the whole plan before it starts the next. Where a volatile function can reveal this, the limit is one row.
+     */
+    public int batchRows(List<CompiledExpr> expressions) {
+        for (CompiledExpr expression : expressions) {
+            if (expression.isOrderSensitive(this)) {
+                bindings.orderSensitive = true;
+                return 1;
+            }
+        }
+        return Batch.CAPACITY;
+    }
+
+    /** Returns whether some operator works row by row, so that others must not read ahead to fill a batch. */
+    public boolean isOrderSensitive() {
+        return bindings.orderSensitive;
     }
 
     @Override

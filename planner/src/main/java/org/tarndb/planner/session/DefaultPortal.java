@@ -9,6 +9,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -71,15 +72,19 @@ final class DefaultPortal implements Portal {
         return statement.footprint().plus(bytes);
     }
 
-    /** Executes the statement on the first call. Later calls only check that more rows can be fetched. */
-    void run() {
+    /**
+     * Executes the statement on the first call. Later calls only check that more rows can be fetched.
+     *
+     * @param onDemand whether the caller may stop reading at any row
+     */
+    void run(boolean onDemand) {
         if (failed || (started && !command.isEmpty() && statement.columns().isEmpty())) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
         }
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation);
+            Result result = statement.execute(parameters, cancellation, onDemand);
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
@@ -106,13 +111,30 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         if (rows != null) {
             failed = true;
-            cancellation.throwIfCancelled();
-            if (!rows.next()) {
+            if (rows.isStreaming() || !isCommand()) {
+                cancellation.throwIfCancelled();
+            }
+            if (!advance(rows)) {
                 close();
             }
             failed = false;
         }
         return rows;
+    }
+
+    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    private boolean isCommand() {
+        DefaultPreparedSql prepared = statement.prepared();
+        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+    }
+
+    private boolean advance(Rows source) {
+        try {
+            return source.next();
+        } catch (TarnException e) {
+            DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
+            throw prepared.session().identity().redact(e, prepared);
+        }
     }
 
     @Override

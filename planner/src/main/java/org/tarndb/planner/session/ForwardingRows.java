@@ -19,6 +19,11 @@ abstract class ForwardingRows implements Rows {
     }
 
     @Override
+    public boolean isStreaming() {
+        return source.isStreaming();
+    }
+
+    @Override
     public boolean isNull(int column) {
         return source.isNull(column);
     }

@@ -7,7 +7,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.ExpressionMemory;
-import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -56,7 +55,7 @@ final class ScanOperator implements Operator {
         this.conditions = filter == null ? List.of() : filter.conjuncts();
         this.memory = new ExpressionMemory(conditions, context);
         this.stepKeys = decoder.needsKeys() ? new byte[MAX_STEP][] : null;
-        if (filter != null && Filter.runsRowByRow(filter, context)) {
+        if (context.batchRows(conditions) == 1) {
             this.blockRows = 1;
             this.growth = 1;
         } else if ((filter == null || context.view().tracksReads()) && context.rowGoal() < FIRST_BLOCK) {
