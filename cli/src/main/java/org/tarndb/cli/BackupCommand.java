@@ -130,8 +130,8 @@ abstract class BackupCommand extends BaseCommand {
                         backup.getLong("backup"),
                         backup.getString("created"),
                         backup.getLong("csn"),
-                        backup.getObject("bytes"),
-                        backup.getObject("copied_bytes"));
+                        backup.getObject("bytes", Long.class),
+                        backup.getObject("copied_bytes", Long.class));
     }
 
     /** The {@code tarn backups} command. */

@@ -247,7 +247,7 @@ class BackupTest {
                 source.checkpoint();
                 for (int i = 0; i < 8; i++) {
                     source.write(5, 60);
-                    source.pass(i % 3 * 5);
+                    source.pass(i % 3 * 5L);
                 }
                 source.pass(10);
                 source.backUp(null);

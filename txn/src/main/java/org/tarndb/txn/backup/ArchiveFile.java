@@ -25,7 +25,7 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
     private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES + 1;
     private static final int BUFFER_BYTES = 2 * JournalRecord.MAX_PART_BYTES;
 
-    /** Parses the name of a file, or of an unfinished copy of it. */
+    /** Parses a file name, ignoring the suffix of an unfinished upload. */
     static Optional<ArchiveFile> parse(String text) {
         Matcher name = NAME.matcher(text);
         return name.lookingAt()
@@ -44,7 +44,7 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
     /** Returns the checksum of the frame in {@code [start, end)}, and leaves the previous checksum in its place. */
     private static int checksum(ByteBuffer frames, int start, int end, int previous) {
         frames.putInt(start, previous);
-        return Crc32c.of(frames.array(), start, end - start);
+        return Crc32c.of(frames.array(), frames.arrayOffset() + start, end - start);
     }
 
     /** A writer for a new file. Not thread-safe. */

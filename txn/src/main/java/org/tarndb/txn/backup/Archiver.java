@@ -149,12 +149,16 @@ public final class Archiver implements AutoCloseable {
     private synchronized void append(CommitPoint previous, Consumer<BiConsumer<Long, JournalRecord>> records) {
         write(() -> {
             copyJournal(previous.csn());
-            if (!previous.equals(writer == null ? sealed : writer.last())) {
+            if (!previous.equals(lastWritten())) {
                 finishFile(); // Archiving was off, or the node has copied the database from a peer.
                 sealed = previous;
             }
             records.accept(writer()::add);
         });
+    }
+
+    private synchronized CommitPoint lastWritten() {
+        return writer == null ? sealed : writer.last();
     }
 
     /** Makes the records up to a confirmed version independent of the journal. Throws DISK_FULL or IO_ERROR. */
