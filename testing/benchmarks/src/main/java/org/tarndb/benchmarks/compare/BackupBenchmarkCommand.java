@@ -47,7 +47,7 @@ public final class BackupBenchmarkCommand extends BaseCommand {
             String location = "'" + copies.path().resolve("backups") + "'";
             Path restored = copies.path().resolve("restored");
             try (Connection connection =
-                            DriverManager.getConnection(target.url() + ";allowed_locations=" + copies.path());
+                            target.connect();
                     Statement statement = connection.createStatement()) {
                 console()
                         .println(
