@@ -21,8 +21,9 @@ import org.tarndb.txn.commit.CommitRecord;
  * @param last the commit of the last record
  */
 record ArchiveFile(CommitPoint previous, CommitPoint last) {
+    static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES + 1;
+
     private static final Pattern NAME = Pattern.compile(CommitPoint.NAME + "-" + CommitPoint.NAME + "\\.records");
-    private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES + 1;
     private static final int BUFFER_BYTES = 2 * JournalRecord.MAX_PART_BYTES;
 
     /** Parses a file name, ignoring the suffix of an unfinished upload. */

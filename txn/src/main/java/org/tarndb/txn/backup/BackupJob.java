@@ -161,7 +161,8 @@ final class BackupJob implements AutoCloseable {
             CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
             try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
                 Checkpoint checkpoint = Checkpoint.read(backup.manifest(), stores.directory());
-                totalBytes.set(checkpoint.sizeBytes());
+                totalBytes.set(checkpoint.sizeBytes()
+                        + repository.archiveBytesAfter(backup.info().point()));
                 for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
                     stores.directory().reserveNumber(run.number());
                     download(backup, run, run.path(), true);
@@ -245,8 +246,7 @@ final class BackupJob implements AutoCloseable {
     }
 
     private void countRecord(JournalRecord record) {
-        totalBytes.addAndGet(record.sizeBytes());
-        doneBytes.addAndGet(record.sizeBytes());
+        doneBytes.addAndGet(ArchiveFile.HEADER_BYTES + record.sizeBytes());
     }
 
     /** Reads all backups and the archive, and returns one result for each. */
@@ -255,6 +255,7 @@ final class BackupJob implements AutoCloseable {
         totalBytes.set(repository.store.list(BackupRepository.RUNS).values().stream()
                 .mapToLong(Long::longValue)
                 .sum());
+        totalBytes.addAndGet(repository.archiveBytesAfter(backups.get(0).point()));
         List<CheckResult> results = new ArrayList<>();
         Set<String> intactRuns = new HashSet<>();
         for (BackupInfo backup : backups) {

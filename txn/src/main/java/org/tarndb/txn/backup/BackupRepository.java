@@ -221,6 +221,16 @@ final class BackupRepository implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the size of the archive files that end after a commit. */
+    long archiveBytesAfter(CommitPoint point) {
+        return store.list(ARCHIVE).entrySet().stream()
+                .filter(entry -> ArchiveFile.parse(entry.getKey())
+                        .filter(file -> file.last().csn() > point.csn())
+                        .isPresent())
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
     /** Deletes the backups outside a policy, and the files that no other backup needs. Requires the lock. */
     void expire(RetentionPolicy policy) {
         List<BackupInfo> backups = requireBackups();

@@ -164,7 +164,7 @@ public final class Backups {
         return jobs.stream().map(job -> job.doneBytes.get()).reduce(Long::sum).orElse(null);
     }
 
-    /** Returns the bytes that the running operations are known to need, or null if there are none. */
+    /** Returns an upper bound on {@link #doneBytes} as far as it is known, or null if there are none. */
     public @Nullable Long totalBytes() {
         return jobs.stream().map(job -> job.totalBytes.get()).reduce(Long::sum).orElse(null);
     }

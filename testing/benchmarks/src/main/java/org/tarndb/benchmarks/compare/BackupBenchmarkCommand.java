@@ -46,8 +46,7 @@ public final class BackupBenchmarkCommand extends BaseCommand {
             Target target = ScaleTrial.target(directory.path());
             String location = "'" + copies.path().resolve("backups") + "'";
             Path restored = copies.path().resolve("restored");
-            try (Connection connection =
-                            target.connect();
+            try (Connection connection = target.connect();
                     Statement statement = connection.createStatement()) {
                 console()
                         .println(
