@@ -54,7 +54,6 @@ class DumpAndBackupTest {
         StringBuilder queries = new StringBuilder();
         for (String view : List.of(
                 "schemata",
-                "columns",
                 "table_constraints",
                 "key_column_usage",
                 "referential_constraints",
@@ -65,6 +64,9 @@ class DumpAndBackupTest {
                 "views")) {
             queries.append("TABLE information_schema.").append(view).append(";");
         }
+        // As in PostgreSQL, a reload closes the gaps that dropped columns leave in the numbering.
+        queries.append("SELECT to_jsonb(c) - 'ordinal_position' FROM information_schema.columns c;");
+        queries.append("SELECT conname, convalidated FROM pg_constraint;");
         csv("SHOW TABLES", database)
                 .lines()
                 .skip(1)
@@ -86,6 +88,20 @@ class DumpAndBackupTest {
                 csv(
                         "INSERT INTO parent (code) VALUES ('new'); SELECT id, ticket, doubled FROM parent WHERE code = 'new'",
                         path("b")));
+    }
+
+    @Test
+    void dumpKeepsValuesOfLiterals() {
+        csv("""
+                SET TIME ZONE 'Asia/Seoul';
+                CREATE TABLE t (o oid, n name, at timestamptz DEFAULT '2026-04-01', since timestamptz DEFAULT 'now');
+                CREATE UNIQUE INDEX ON t (o) WHERE at >= '2026-04-01';
+                INSERT INTO t (o) VALUES (1)""", path("a"));
+        assertEquals(
+                "o,n,at,same\n4294967295,63,2026-03-31 15:00:00,t\n",
+                csv(dump(new StringWriter(), path("a")) + """
+                        INSERT INTO t (o, n) VALUES (1, ''), (-1, repeat('a', 70)) ON CONFLICT DO NOTHING
+                        RETURNING o, length(n) n, at AT TIME ZONE 'UTC' AS at, since = (SELECT since FROM t) same""", path("b")));
     }
 
     @Test

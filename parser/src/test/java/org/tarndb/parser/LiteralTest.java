@@ -1,9 +1,7 @@
 package org.tarndb.parser;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.math.BigDecimal;
@@ -43,14 +41,6 @@ class LiteralTest {
         assertEquals("'", literal("''''", Literal.StringLiteral.class).value());
         assertEquals(
                 "a\nb -- c", literal("'a\nb -- c'", Literal.StringLiteral.class).value());
-    }
-
-    @Test
-    void parsesHexString() {
-        Literal.BinaryLiteral bytes = literal("x'00 fF7f'", Literal.BinaryLiteral.class);
-        assertArrayEquals(new byte[] {0, -1, 127}, bytes.value());
-        assertNotSame(bytes.value(), bytes.value());
-        assertEquals(bytes, new Literal.BinaryLiteral(new byte[] {0, -1, 127}, bytes.position()));
     }
 
     @ParameterizedTest

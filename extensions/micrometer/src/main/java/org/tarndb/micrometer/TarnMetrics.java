@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import javax.sql.DataSource;
@@ -24,10 +25,11 @@ import org.tarndb.storage.metrics.Metrics;
  * are zero while the database is closed. Thread-safe.
  */
 public final class TarnMetrics implements MeterBinder, AutoCloseable {
+    private final ReentrantLock lock = new ReentrantLock();
     private final DataSource dataSource;
     private final Tags tags;
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final List<Runnable> removals = new ArrayList<>();
 
     /** Creates a binder whose tags distinguish this database from others. The data source may be a pool. */
@@ -42,18 +44,23 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
      * @throws IllegalStateException if connecting fails
      */
     @Override
-    public synchronized void bindTo(MeterRegistry registry) {
-        try (Connection connection = dataSource.getConnection()) {
-            if (connection.isWrapperFor(MetricsProbe.class)) {
-                Supplier<Optional<Metrics>> source =
-                        connection.unwrap(MetricsProbe.class).metrics();
-                for (Metrics.Metric metric : source.get().map(Metrics::all).orElse(List.of())) {
-                    Meter meter = register(metric, source, registry);
-                    removals.add(() -> registry.remove(meter));
+    public void bindTo(MeterRegistry registry) {
+        lock.lock();
+        try {
+            try (Connection connection = dataSource.getConnection()) {
+                if (connection.isWrapperFor(MetricsProbe.class)) {
+                    Supplier<Optional<Metrics>> source =
+                            connection.unwrap(MetricsProbe.class).metrics();
+                    for (Metrics.Metric metric : source.get().map(Metrics::all).orElse(List.of())) {
+                        Meter meter = register(metric, source, registry);
+                        removals.add(() -> registry.remove(meter));
+                    }
                 }
+            } catch (SQLException e) {
+                throw new IllegalStateException("could not read the database metrics", e);
             }
-        } catch (SQLException e) {
-            throw new IllegalStateException("could not read the database metrics", e);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -85,8 +92,13 @@ public final class TarnMetrics implements MeterBinder, AutoCloseable {
 
     /** Removes the meters from all registries. */
     @Override
-    public synchronized void close() {
-        removals.forEach(Runnable::run);
-        removals.clear();
+    public void close() {
+        lock.lock();
+        try {
+            removals.forEach(Runnable::run);
+            removals.clear();
+        } finally {
+            lock.unlock();
+        }
     }
 }

@@ -9,6 +9,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.SqlType;
 
 /** Conditional functions, the clock, UUIDs and session information. */
 final class SystemFunctions implements FunctionLibrary {
@@ -44,10 +45,7 @@ final class SystemFunctions implements FunctionLibrary {
                 .neverNull();
         d.scalar("num_nonnulls(any...) -> integer", "Number of non-null arguments.", a -> a.count() - countNulls(a))
                 .neverNull();
-        d.scalar(
-                        "pg_typeof(T) -> text for any, unknown",
-                        "Name of the argument's type.",
-                        a -> a.type(0).unconstrained().toString().replace("bpchar", "character"))
+        d.scalar("pg_typeof(T) -> text for any, unknown", "Name of the argument's type.", a -> typeName(a.type(0)))
                 .neverNull();
     }
 
@@ -65,7 +63,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar("current_date() -> date", "Date of `localtimestamp`.", a -> DateTimes.timestampToDate(localNow(a)))
                 .stable();
         d.scalar(
-                        "localtime current_time() -> time",
+                        "localtime() -> time",
                         "Time of `localtimestamp`.",
                         a -> Math.floorMod(localNow(a), DateTimes.MICROS_PER_DAY))
                 .stable();
@@ -153,6 +151,12 @@ final class SystemFunctions implements FunctionLibrary {
                         "[Outcome of a transaction](../guide/transactions.md).",
                         a -> services(a).transactionStatus(a.text(0)))
                 .volatileResult();
+    }
+
+    private static String typeName(SqlType type) {
+        return type.baseType().equals(SqlType.OID) || type.baseType().equals(SqlType.NAME)
+                ? type.toString()
+                : type.unconstrained().toString().replace("bpchar", "character");
     }
 
     private static int compare(Arguments a, int first, int second) {

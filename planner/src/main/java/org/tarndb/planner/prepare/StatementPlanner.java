@@ -135,6 +135,7 @@ public final class StatementPlanner {
                 new ParameterTypes(parameterTypes, execution.parameterTargets()),
                 execution.cancellation(),
                 privileges);
+        context.setStatement(execution);
         return new DefaultQueryPlanner(
                 context,
                 () -> new QueryCompilation(

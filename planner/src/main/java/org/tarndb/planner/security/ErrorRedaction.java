@@ -69,7 +69,7 @@ public final class ErrorRedaction {
         } else if (DATA_ERROR.matcher(state).matches()) {
             showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
         } else if (state.startsWith("23")) {
-            showsDetail = statement instanceof AlterTable || statement instanceof CreateIndex
+            showsDetail = (statement instanceof AlterTable || statement instanceof CreateIndex)
                     ? ownsSubject(error, user)
                     : canReadModifiedTables(user, privileges);
         } else if (REVEALING.matcher(state).matches()) {
@@ -92,7 +92,9 @@ public final class ErrorRedaction {
         return required.privilege() != Privilege.SELECT && !user.has(required.object(), Privilege.SELECT);
     }
 
-    /** Returns whether checks, generated columns or index expressions may run on stored rows that the user cannot read. */
+    /**
+     * Returns whether checks, generated columns or index expressions may run on stored rows that the user cannot read.
+     */
     private static boolean changesHiddenRows(Authorizer user, RequiredPrivileges privileges) {
         Set<SchemaObject> tables = new HashSet<>();
         for (Requirement required : privileges.requirements()) {

@@ -112,19 +112,6 @@ final class DefaultNamedStatement implements NamedStatement {
                         cancellation);
     }
 
-    /** Executes the statement. With {@code onDemand}, a locking query locks each row when it is fetched. */
-    Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
-        if (prepared == null || !onDemand || !(prepared.planned().plan() instanceof LockingPlan)) {
-            return execute(arguments, cancellation);
-        }
-        prepared.session().setFetchesOnDemand(true);
-        try {
-            return execute(arguments, cancellation);
-        } finally {
-            prepared.session().setFetchesOnDemand(false);
-        }
-    }
-
     /** Returns the command tag without its row count. */
     String command() {
         if (prepared == null) {
@@ -190,7 +177,7 @@ final class DefaultNamedStatement implements NamedStatement {
                 : prepared.planned().catalog().object(name);
         for (int i = 0; table != null && i < table.columns().size(); i++) {
             if (table.columns().get(i).name().equals(column.name())) {
-                return new Origin((int) TypeOids.ofObject(table.id()), i + 1);
+                return new Origin((int) TypeOids.ofObject(table.id()), table.columnNumber(i));
             }
         }
         return new Origin(0, 0);

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
@@ -10,6 +11,7 @@ import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -32,6 +34,7 @@ final class DefaultPortal implements Portal {
     private final IntPredicate binaryColumns;
     private final Cancellation cancellation;
     private Lifetime lifetime = Lifetime.UNTIL_TRANSACTION_END;
+    private long number;
     private String command = "";
     private boolean started;
     private boolean failed;
@@ -61,6 +64,24 @@ final class DefaultPortal implements Portal {
         this.lifetime = lifetime;
     }
 
+    /** Returns the position of a named portal in the order of creation. */
+    long number() {
+        return number;
+    }
+
+    void setNumber(long number) {
+        this.number = number;
+    }
+
+    /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
+    void buffer(UnaryOperator<Rows> materialize) {
+        if (rows != null && !failed) {
+            failed = true;
+            rows = materialize.apply(rows);
+            failed = false;
+        }
+    }
+
     Footprint footprint() {
         long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
@@ -84,10 +105,28 @@ final class DefaultPortal implements Portal {
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation, onDemand);
+            Result result = execute(onDemand);
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
+        }
+    }
+
+    private Result execute(boolean onDemand) {
+        DefaultPreparedSql prepared = statement.prepared();
+        // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
+        if (!onDemand
+                || prepared == null
+                || prepared.planned().plan() instanceof CommandPlan
+                || lifetime != Lifetime.UNTIL_TRANSACTION_END
+                || prepared.session().transaction().commitsEachStatement()) {
+            return statement.execute(parameters, cancellation);
+        }
+        prepared.session().setFetchesOnDemand(true);
+        try {
+            return statement.execute(parameters, cancellation);
+        } finally {
+            prepared.session().setFetchesOnDemand(false);
         }
     }
 
@@ -122,7 +161,9 @@ final class DefaultPortal implements Portal {
         return rows;
     }
 
-    /** Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo. */
+    /**
+     * Returns whether the statement is a command, such as BACKUP, whose effect a late cancel request could not undo.
+     */
     private boolean isCommand() {
         DefaultPreparedSql prepared = statement.prepared();
         return prepared != null && prepared.planned().plan() instanceof CommandPlan;

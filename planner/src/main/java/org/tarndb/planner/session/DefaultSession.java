@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.SessionStatement;
@@ -40,6 +41,7 @@ import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -50,6 +52,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
+import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
@@ -109,9 +112,11 @@ public final class DefaultSession implements Session {
     private boolean readOnlyConnection;
 
     private long maxRows;
-    private boolean fetchesOnDemand;
 
     private @Nullable StatementContext running;
+    /** Whether a cursor is opening a query, whose locks and side effects then occur only for the rows that are fetched. */
+    private boolean fetchesOnDemand;
+
     private boolean closed;
     private volatile boolean clusterConsole;
 
@@ -126,7 +131,10 @@ public final class DefaultSession implements Session {
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
         this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
-                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext));
+                engine.database(),
+                retained,
+                new SessionRowEvaluator(engine.checks(), this::currentContext),
+                () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
                 retained,
@@ -315,8 +323,13 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Returns the shorter of the caller's timeout and {@code statement_timeout}, or 0 for none. */
     private long limitNanos(long timeoutNanos) {
-        return timeoutNanos == 0 ? settings.timeoutNanos() : Math.max(0, timeoutNanos);
+        if (timeoutNanos == NO_TIMEOUT) {
+            return 0;
+        }
+        long setting = settings.timeoutNanos();
+        return timeoutNanos == 0 || setting == 0 ? Math.max(timeoutNanos, setting) : Math.min(timeoutNanos, setting);
     }
 
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
@@ -353,18 +366,20 @@ public final class DefaultSession implements Session {
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = context(prepared.planArguments(parameters), cancellation);
         context.setCopyStreams(copyInput, copyOutput, binaryCopy);
+        transaction.beforeStatement(context);
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
         Pin pin = pinFor(prepared);
         Result result = null;
         try {
             running = context;
-            result = prepared.planned().plan() instanceof ExportPlan plan
-                    ? export(prepared, plan, context)
-                    : run(prepared, context);
+            result = export(run(prepared, context), prepared.planned().plan(), context);
         } finally {
             running = null;
             if (transaction.commitsEachStatement()) {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
+            } else if (result == null) {
+                settings.rollbackTo(settingsBefore);
             }
             if (result == null || result.rows() == null || !result.rows().isStreaming()) {
                 pin.close();
@@ -403,20 +418,14 @@ public final class DefaultSession implements Session {
                 : engine.database().stores().pin();
     }
 
-    /** Passes the rows of COPY TO to their destination. If that fails, the changes of the source are undone. */
-    private Result export(DefaultPreparedSql prepared, ExportPlan plan, StatementContext context) {
-        long[] count = new long[1];
-        Runnable copy = () -> {
-            try (Rows rows = Objects.requireNonNull(run(prepared, context).rows())) {
-                count[0] = plan.export(rows, context);
-            }
-        };
-        if (plan.source() instanceof QueryPlan) {
-            copy.run();
-        } else {
-            new CommandSession(this, prepared, context).atomically(copy);
+    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
+    private static Result export(Result result, StatementPlan plan, StatementContext context) {
+        if (!(plan instanceof ExportPlan export)) {
+            return result;
         }
-        return Result.ofCount(count[0]);
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(export.export(rows, context));
+        }
     }
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
@@ -451,7 +460,10 @@ public final class DefaultSession implements Session {
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(plan.open(view, context));
+        return Result.ofRows(
+                plan instanceof EagerQueryPlan eager && fetchesOnDemand
+                        ? eager.openLazily(view, context)
+                        : plan.open(view, context));
     }
 
     /**
@@ -474,12 +486,11 @@ public final class DefaultSession implements Session {
 
     /** Locks only the rows that the client reads, unless the query also writes. */
     private Rows open(LockingPlan plan, String sql, StatementScope scope, StatementContext context) {
-        boolean lazy = fetchesOnDemand && !transaction.commitsEachStatement();
-        if ((!lazy && maxRows == 0) || plan.writes()) {
+        if ((!fetchesOnDemand && maxRows == 0) || plan.writes()) {
             return plan.open(scope, context);
         }
         Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
-        if (!lazy) {
+        if (!fetchesOnDemand) {
             return materialize(rows, maxRows);
         }
         Transaction current = transaction.current();
@@ -499,11 +510,6 @@ public final class DefaultSession implements Session {
     @Override
     public void setMaxRows(long maxRows) {
         this.maxRows = maxRows;
-    }
-
-    /** Declares whether the caller is a cursor, which may stop reading at any row. */
-    void setFetchesOnDemand(boolean onDemand) {
-        fetchesOnDemand = onDemand;
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
@@ -614,13 +620,13 @@ public final class DefaultSession implements Session {
 
     @Override
     public @Nullable ScramVerifier passwordVerifier(String name) {
-        UserDef user = engine.database().confirmedVersion().catalog().access().user(name);
+        UserDef user = engine.database().confirmedVersion().catalog().access().user(Identifier.truncate(name));
         return user == null || user.verifier() == null ? null : ScramVerifier.parse(user.verifier());
     }
 
     @Override
     public void logIn(String user) {
-        identity.logIn(user);
+        identity.logIn(Identifier.truncate(user));
     }
 
     SessionIdentity identity() {
@@ -670,6 +676,10 @@ public final class DefaultSession implements Session {
         copyOutput = output;
     }
 
+    void setFetchesOnDemand(boolean onDemand) {
+        fetchesOnDemand = onDemand;
+    }
+
     void setBinaryCopy(@Nullable BinaryCopyStream stream) {
         binaryCopy = stream;
     }
@@ -716,12 +726,25 @@ public final class DefaultSession implements Session {
     private void endTransaction(Runnable commit) {
         boolean committed = false;
         try {
+            bufferHeldCursors();
             commit.run();
             committed = true;
         } catch (TarnException e) {
             throw identity.redact(e, null);
         } finally {
             afterTransaction(committed);
+        }
+    }
+
+    /** Completes the queries of cursors that outlive the transaction. An error in one rolls the transaction back. */
+    private void bufferHeldCursors() {
+        try {
+            if (!transaction.hasFailed()) {
+                objects.bufferHeldCursors(rows -> materialize(rows, 0));
+            }
+        } catch (RuntimeException | Error e) {
+            transaction.rollback();
+            throw e;
         }
     }
 
@@ -740,13 +763,16 @@ public final class DefaultSession implements Session {
     @Override
     public SessionSavepoint setSavepoint(@Nullable String name) {
         requireOpen();
-        return transaction.setSavepoint(name);
+        return transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
     }
 
     @Override
     public void rollbackTo(SessionSavepoint savepoint) {
         requireOpen();
         transaction.rollbackTo(savepoint);
+        TransactionSavepoint target = (TransactionSavepoint) savepoint;
+        objects.closePortalsAfter(target.lastPortalNumber());
+        settings.rollbackTo(target.settings());
     }
 
     @Override
@@ -778,6 +804,16 @@ public final class DefaultSession implements Session {
             transaction.setNext(null, readOnly);
         }
         readOnlyConnection = readOnly;
+    }
+
+    /** Executes SET TRANSACTION, which has no effect outside a transaction. A null argument keeps that mode. */
+    void setTransactionModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
+        requireAccessMode(readOnly);
+        if (!transaction.commitsEachStatement()) {
+            transaction.setNext(isolation, readOnly);
+        } else if (isolation != null || readOnly != null) {
+            warn("SET TRANSACTION can only be used in transaction blocks");
+        }
     }
 
     /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */

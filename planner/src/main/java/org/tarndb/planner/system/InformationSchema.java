@@ -98,7 +98,8 @@ public final class InformationSchema {
 
     /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
     public PgObjects describe(Catalog catalog) {
-        return descriptions.get(catalog, unused -> {
+        PgObjects objects = descriptions.getIfPresent(catalog);
+        if (objects == null) {
             Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
@@ -106,8 +107,10 @@ public final class InformationSchema {
                             view.columns().stream()
                                     .map(column -> new ColumnDef(column.name(), column.type(), true, null))
                                     .toList()));
-            return new PgObjects(catalog, views);
-        });
+            objects = new PgObjects(catalog, views);
+            descriptions.put(catalog, objects);
+        }
+        return objects;
     }
 
     /** Registers a view. The {@code rows} function appends the view's rows to a list. */
@@ -336,7 +339,9 @@ public final class InformationSchema {
         TypeKind kind = type.kind();
 
         boolean decimal = kind == TypeKind.DECIMAL;
-        Long precision = type.precision() == SqlType.UNSPECIFIED ? null : Long.valueOf(type.precision());
+        Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME)
+                ? null
+                : Long.valueOf(type.precision());
         String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
         return withOptions(
                 column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,
@@ -344,7 +349,7 @@ public final class InformationSchema {
                 table.name().schema(),
                 table.name().name(),
                 column.name(),
-                (long) ordinal + 1,
+                (long) table.columnNumber(ordinal),
                 column.displayedDefault(),
                 yesNo(column.nullable()),
                 kind.sqlName(),

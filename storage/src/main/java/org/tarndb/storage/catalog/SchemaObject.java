@@ -31,4 +31,9 @@ public interface SchemaObject {
     default String describe() {
         return kind().label() + " \"" + name() + "\"";
     }
+
+    /** Returns a column's 1-based number in the system views. Dropping other columns does not change it. */
+    default int columnNumber(int ordinal) {
+        return ordinal + 1;
+    }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ public final class IndexBuilds implements AutoCloseable {
     /** The number of finished builds kept for monitoring. */
     private static final int HISTORY_SIZE = 100;
 
+    private final ReentrantLock lock = new ReentrantLock();
     private final CommitPipeline pipeline;
     private final LockTable locks;
     private final Env env;
@@ -49,17 +51,17 @@ public final class IndexBuilds implements AutoCloseable {
     private final Cancellation shutdown = new Cancellation();
 
     /** Running and recently finished builds by index ID, in start order. */
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final Map<Long, IndexBuild> builds = new LinkedHashMap<>();
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private final List<Threads.Handle> threads = new ArrayList<>();
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private boolean closed;
 
     /** The number of registrations in progress, which launch their own builds. */
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private int registrations;
 
     /**
@@ -78,12 +80,17 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /** Resumes the unfinished builds. A replicated database also runs, from now on, those that other nodes register. */
-    public synchronized void resumeAll() {
-        resumeUnfinished();
-        if (pipeline.isReplicated()) {
-            context.peers().share(() -> NodeProgress.encode(localProgress()));
-            pipeline.addRoleListener(running::signalChange);
-            threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+    public void resumeAll() {
+        lock.lock();
+        try {
+            resumeUnfinished();
+            if (pipeline.isReplicated()) {
+                context.peers().share(() -> NodeProgress.encode(localProgress()));
+                pipeline.addRoleListener(running::signalChange);
+                threads.add(env.threads().start("tarn-index-coordinator", this::followLog));
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -94,15 +101,22 @@ public final class IndexBuilds implements AutoCloseable {
     }
 
     /** Brings the local builds in line with the confirmed catalog. Returns false if the database is closed. */
-    private synchronized boolean reconcile() {
-        if (!closed && registrations == 0) {
-            resumeUnfinished();
+    private boolean reconcile() {
+        lock.lock();
+        try {
+            if (!closed && registrations == 0) {
+                resumeUnfinished();
+            }
+            builds.values().stream()
+                    .filter(build -> !build.isEnded())
+                    .forEach(build -> build.follow(pipeline.confirmed()));
+            return !closed;
+        } finally {
+            lock.unlock();
         }
-        builds.values().stream().filter(build -> !build.isEnded()).forEach(build -> build.follow(pipeline.confirmed()));
-        return !closed;
     }
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private void resumeUnfinished() {
         // Read before the catalog, so that a build that is just ending is not started again.
         Set<Long> started = builds.values().stream()
@@ -148,7 +162,8 @@ public final class IndexBuilds implements AutoCloseable {
     /**
      * Starts a build like {@link #start(TableDef, IndexSpec)}, with a cancelable wait for the registration.
      *
-     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build
+     * @throws TarnException the cancellation's reason or {@code INTERRUPTED}; both also cancel the build. The code is
+     *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public IndexBuild start(TableDef table, IndexSpec spec, Cancellation cancellation) {
         IndexDef index = new IndexDef(
@@ -216,9 +231,14 @@ public final class IndexBuilds implements AutoCloseable {
         }
     }
 
-    private synchronized void addRegistrations(int count) {
-        registrations += count;
-        running.signalChange();
+    private void addRegistrations(int count) {
+        lock.lock();
+        try {
+            registrations += count;
+            running.signalChange();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Excludes an uncommitted ALTER TYPE, which has rewritten only the expressions that existed when it ran. */
@@ -320,19 +340,26 @@ public final class IndexBuilds implements AutoCloseable {
         } catch (TarnException e) {
             build.cancel(e.primaryMessage());
             launch(build); // The build thread removes the index if the registration is confirmed later.
-            throw e;
+            build.awaitRemoval();
+            throw build.statementError(e);
         } finally {
             build.progress().endWait();
         }
     }
 
-    private synchronized void track(IndexBuild build) {
-        builds.put(build.index().id(), build);
-        trimHistory();
+    private void track(IndexBuild build) {
+        lock.lock();
+        try {
+            builds.put(build.index().id(), build);
+            trimHistory();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void launch(IndexBuild build) {
-        synchronized (this) {
+        lock.lock();
+        try {
             if (closed) { // Unless it was canceled, the build resumes at the next open.
                 worker(build).end(databaseClosed());
                 return;
@@ -351,6 +378,8 @@ public final class IndexBuilds implements AutoCloseable {
                         "could not start thread for build of " + build.describe() + ": " + e,
                         e));
             }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -358,7 +387,7 @@ public final class IndexBuilds implements AutoCloseable {
         return new BuildWorker(context, build, shutdown);
     }
 
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private void trimHistory() {
         List<Long> ended = builds.values().stream()
                 .filter(IndexBuild::isEnded)
@@ -373,22 +402,32 @@ public final class IndexBuilds implements AutoCloseable {
      * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
      * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
-    public synchronized @Nullable IndexBuild find(TableName name) {
-        IndexBuild foreignKeyBuild = null;
-        for (IndexBuild build : builds.values()) {
-            if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
-                if (build.kind() != BuildKind.FOREIGN_KEY) {
-                    return build;
+    public @Nullable IndexBuild find(TableName name) {
+        lock.lock();
+        try {
+            IndexBuild foreignKeyBuild = null;
+            for (IndexBuild build : builds.values()) {
+                if (!build.isEnded() && build.indexName().equals(name) && build.mayExistIn(pipeline.confirmed())) {
+                    if (build.kind() != BuildKind.FOREIGN_KEY) {
+                        return build;
+                    }
+                    foreignKeyBuild = build;
                 }
-                foreignKeyBuild = build;
             }
+            return foreignKeyBuild;
+        } finally {
+            lock.unlock();
         }
-        return foreignKeyBuild;
     }
 
     /** Returns the status of running and recently finished builds, in start order. */
-    public synchronized List<BuildStatus> statuses() {
-        return builds.values().stream().map(IndexBuild::status).toList();
+    public List<BuildStatus> statuses() {
+        lock.lock();
+        try {
+            return builds.values().stream().map(IndexBuild::status).toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns the progress of running and recently finished builds on this node and on the reachable nodes. */
@@ -397,10 +436,15 @@ public final class IndexBuilds implements AutoCloseable {
                 .toList();
     }
 
-    private synchronized List<NodeProgress> localProgress() {
-        return builds.values().stream()
-                .map(build -> build.nodeProgress(context.peers().localNode()))
-                .toList();
+    private List<NodeProgress> localProgress() {
+        lock.lock();
+        try {
+            return builds.values().stream()
+                    .map(build -> build.nodeProgress(context.peers().localNode()))
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /**
@@ -410,11 +454,14 @@ public final class IndexBuilds implements AutoCloseable {
     @Override
     public void close() {
         List<Threads.Handle> unfinished;
-        synchronized (this) {
+        lock.lock();
+        try {
             closed = true;
             shutdown.cancel(databaseClosed());
             running.signalChange();
             unfinished = List.copyOf(threads);
+        } finally {
+            lock.unlock();
         }
         unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));
     }

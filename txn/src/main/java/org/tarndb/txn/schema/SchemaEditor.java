@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.version.SequencePosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexOption;
@@ -134,6 +136,11 @@ public final class SchemaEditor {
                 new CatalogChange.SetProperty(property.name(), value == null ? null : property.validate(value)));
     }
 
+    /** Records a takeover of published tables. No lock is needed, because the ID is unique. */
+    public void addTakeover(String takeoverId) {
+        statement.changeCatalog(new CatalogChange.SetProperty(Catalog.takeoverKey(takeoverId), ""));
+    }
+
     /** Creates a table with its constraints. Throws DUPLICATE_TABLE, DUPLICATE_OBJECT or UNDEFINED_SCHEMA. */
     public TableDef createTable(TableSpec spec) {
         reserveName(spec.name());
@@ -234,6 +241,15 @@ public final class SchemaEditor {
     /** Replaces a locked sequence and makes {@code value} its next value. */
     public void restartSequence(SequenceDef sequence, long value) {
         replaceObject(sequence.withCounter(transaction.context().nextObjectId(), value));
+    }
+
+    /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
+    public void continueSequence(SequenceDef sequence, SequencePosition position) {
+        SequenceDef copy = sequence.withCounter(transaction.context().nextObjectId(), position.value());
+        replaceObject(copy);
+        if (position.called()) {
+            transaction.context().sequences.set(copy, position, statement.cancellation());
+        }
     }
 
     private void putObject(SchemaObject object) {
@@ -510,10 +526,7 @@ public final class SchemaEditor {
     /** Blocks the writers on both sides of a foreign key. Throws OBJECT_IN_USE if it is being added online. */
     void lockBothTables(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
-        if (!key.isActive()) {
-            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
-                    .withHint("Wait for the build to finish, or cancel it.");
-        }
+        requireNotBeingBuilt(key);
         statement.lock(LockKey.table(key.referencedTableId()), LockMode.SHARE_ROW_EXCLUSIVE);
         lockToScan(reference.table());
         if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
@@ -610,6 +623,40 @@ public final class SchemaEditor {
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
         ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+    }
+
+    /**
+     * Sets whether a check constraint or foreign key is reported as validated. Its rows were checked when it was added.
+     *
+     * @throws TarnException WRONG_OBJECT_TYPE for another constraint, or OBJECT_IN_USE during an online build
+     */
+    public void setValidated(TableDef planned, String name, boolean validated) {
+        statement.lock(LockKey.table(planned.id()), LockMode.SHARE_UPDATE_EXCLUSIVE);
+        TableDef table = statement.currentTable(planned);
+        for (CheckDef check : table.checks()) {
+            if (check.name().equals(name)) {
+                statement.changeCatalog(
+                        new CatalogChange.AddCheck(table.id(), new CheckDef(name, check.sql(), validated)));
+                return;
+            }
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.name().equals(name)) {
+                requireNotBeingBuilt(key);
+                statement.changeCatalog(new CatalogChange.AddForeignKey(
+                        table.id(), key.withState(validated ? ForeignKeyState.ACTIVE : ForeignKeyState.NOT_VALID)));
+                return;
+            }
+        }
+        throw new TarnException(
+                ErrorCode.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not a foreign key or check constraint");
+    }
+
+    private static void requireNotBeingBuilt(ForeignKeyDef key) {
+        if (!key.isActive()) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "foreign key \"" + key.name() + "\" is being built")
+                    .withHint("Wait for the build to finish, or cancel it.");
+        }
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */

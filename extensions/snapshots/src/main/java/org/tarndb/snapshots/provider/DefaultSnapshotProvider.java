@@ -27,6 +27,7 @@ import org.tarndb.snapshots.objectstore.ObjectStores;
 import org.tarndb.snapshots.publication.PublicationBackend;
 import org.tarndb.snapshots.publication.PublicationScheduler;
 import org.tarndb.snapshots.publication.PublishRequest;
+import org.tarndb.snapshots.publication.TableOwner;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.PublishJob;
 import org.tarndb.snapshots.table.PublishOptions;
@@ -91,7 +92,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     new PublishJob.Target(table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
         }
         UUID id = request.call().env().entropy().nextUuid();
-        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets);
+        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets, request.takeoverId());
         try (TableHandle target =
                 TableHandle.openForWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
             PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
@@ -258,17 +259,36 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
     @Override
     public ExpiredSnapshots expire(
             SnapshotCall call, SnapshotLocation location, RetentionPolicy policy, @Nullable Duration orphansOlderThan) {
+        return expire(call, location, policy, orphansOlderThan, null);
+    }
+
+    @Override
+    public ExpiredSnapshots expire(
+            SnapshotCall call,
+            SnapshotLocation location,
+            RetentionPolicy policy,
+            @Nullable Duration orphansOlderThan,
+            @Nullable TableOwner owner) {
         // A publication passes all its options, so strip the layout options.
         SnapshotLocation table = TableOptions.of(location).location();
         requireOrphanAge(orphansOlderThan);
-        return translate(location, () -> { try (TableHandle target = TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
-SnapshotExpiry expiry = new SnapshotExpiry(call, target);
-try {
-return translate(location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
-} catch (TarnException e) {
-throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "versions have expired, but some files may remain: " + e.primaryMessage()).withHint("Repeat the statement.") : e;
-}
-}
+        return translate(location, () -> {
+            try (TableHandle target =
+                    TableHandle.openForWrite(call, resolveIceberg(call.access(), table), stores(call))) {
+                SnapshotExpiry expiry = new SnapshotExpiry(call, target, owner);
+                try {
+                    return translate(
+                            location, () -> ConflictRetry.run(target, () -> expiry.expire(policy, orphansOlderThan)));
+                } catch (TarnException e) {
+                    if (!expiry.hasRemovedVersions()) {
+                        throw e;
+                    }
+                    // Corruption keeps its code, because repeating the statement would not help.
+                    ErrorCode code =
+                            e.code() == ErrorCode.SNAPSHOT_CORRUPTED ? e.code() : ErrorCode.PUBLICATION_OUTCOME_UNKNOWN;
+                    throw e.wrap(code, "versions have expired, but some files remain: " + e.primaryMessage());
+                }
+            }
         });
     }
 
@@ -292,7 +312,7 @@ throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN
         forEachRegistered(call, destination, tables, ManifestLog::unregister);
     }
 
-    /** Applies an action to each table that uses a manifest store. */
+    /** Applies an action to each table that uses a manifest store, and repairs its version hint. */
     private void forEachRegistered(
             SnapshotCall call,
             SnapshotLocation destination,
@@ -307,6 +327,9 @@ throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN
                     : TableFormat.find(tableLocation.format()).naming();
             try (TableHandle target = TableHandle.openForRead(call, tableLocation, stores(call))) {
                 action.accept(target.manifests(), target.table(tableLocation.prefix(), naming));
+                if (tableLocation.isIceberg()) {
+                    target.log().latest(tableLocation.prefix()).ifPresent(target.log()::repairHint);
+                }
             }
             call.cancellation().throwIfCancelled();
         }
@@ -334,29 +357,36 @@ throw expiry.hasRemovedVersions() ? e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN
             Queue<String> warnings = new ConcurrentLinkedQueue<>();
             SnapshotCall collecting = new SnapshotCall(call.env(), call.access(), warnings::add, call.cancellation());
             List<PublishedTable> published = new ArrayList<>();
-try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
+            try (TableHandle handle = TableHandle.openForWrite(collecting, locations.get(0), stores)) {
                 publish(locations, collecting, handle, published);
-return published;
-} catch (TarnException e) {
-throw published.isEmpty() || e.code() == ErrorCode.PUBLICATION_OUTDATED ? e : e.wrap(ErrorCode.PUBLICATION_OUTCOME_UNKNOWN, "only some tables were published: " + e.primaryMessage());
-} finally {
+                return published;
+            } catch (TarnException e) {
+                throw published.isEmpty() || e.code() == ErrorCode.PUBLICATION_OUTDATED
+                        ? e
+                        : e.wrap(
+                                ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
+                                "only some tables were published: " + e.primaryMessage());
+            } finally {
                 warnings.forEach(call.warnings());
             }
         }
 
-        private void publish(List<TableLocation> locations, SnapshotCall call, TableHandle handle, List<PublishedTable> published) {
-UUID id = call.env().entropy().nextUuid();
+        private void publish(
+                List<TableLocation> locations, SnapshotCall call, TableHandle handle, List<PublishedTable> published) {
+            UUID id = call.env().entropy().nextUuid();
             for (int i = 0; i < locations.size(); i++) {
                 published.add(format.publish(new TableExport(
                         call,
                         request.databaseId(),
+                        request.takeoverId(),
                         id,
                         locations.size(),
                         request.version(),
                         request.tables().get(i),
                         handle.table(locations.get(i).prefix(), format.naming()),
                         handle.manifests(),
-                        request.listener()))); }
+                        request.listener())));
+            }
         }
     }
 }

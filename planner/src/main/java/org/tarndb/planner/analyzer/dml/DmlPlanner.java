@@ -149,7 +149,9 @@ public final class DmlPlanner {
         return null;
     }
 
-    /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults. */
+    /**
+     * Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before the other defaults.
+     */
     private static Action inListOrder(Action action, List<Integer> listed) {
         List<ColumnValue> values = new ArrayList<>(action.values());
         values.sort(Comparator.comparingInt(
@@ -189,7 +191,8 @@ public final class DmlPlanner {
             planner.context().privileges().add(table, Privilege.SELECT);
         }
         requirePrivilege(action);
-        return new OnConflict(new ArbiterInference(table, planner.context()).infer(clause, scope.from()), action);
+        ArbiterInference inference = new ArbiterInference(table, planner.context());
+        return new OnConflict(planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())), action);
     }
 
     private TableModify update(Update node) {

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.txn.lock.LockMode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -38,7 +40,9 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /** Executor of one ALTER TABLE action on a locked table. */
@@ -55,7 +59,10 @@ final class AlterTableExecutor {
 
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
-        SchemaObject target = ddl.lockToAlter(node.table(), node.type(), node.ifExists());
+        LockMode mode = node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+                ? LockMode.SHARE_UPDATE_EXCLUSIVE
+                : LockMode.ACCESS_EXCLUSIVE;
+        SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
         if (target == null) {
             return;
         }
@@ -140,7 +147,7 @@ final class AlterTableExecutor {
         if (action instanceof AlterTableAction.AddColumn add) {
             addColumn(add);
         } else if (action instanceof AlterTableAction.AddConstraint add) {
-            addConstraints(List.of(add.constraint()));
+            addConstraints(List.of(add.constraint()), add.notValid());
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
                 NameResolver.requireColumn(table, drop.column());
@@ -154,7 +161,8 @@ final class AlterTableExecutor {
             ObjectCommands.renameConstraint(
                     ddl, table, rename.constraint().text(), rename.newName().text());
         } else if (action instanceof AlterTableAction.ValidateConstraint validate) {
-            ObjectCommands.requireConstraint(table, validate.name()); // Constraints are validated when added.
+            ObjectCommands.requireConstraint(table, validate.name());
+            ddl.schema().setValidated(table, validate.name().text(), true);
         } else if (action instanceof AlterTableAction.SetOptions set) {
             ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
@@ -197,9 +205,11 @@ final class AlterTableExecutor {
         }
         requireNewColumn(table, node.name());
         ColumnDef column = columns.define(node, false);
-        Expr value = node.generatedAs() != null
-                ? columns.bindGenerated(node.generatedAs(), TableAlterations.withColumn(table, column, null), column)
-                : bindDefault(column);
+        if (node.generatedAs() != null) {
+            column = columns.withExpression(
+                    column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
+        }
+        Expr value = bindDefault(column);
         if (column.isGenerated() || Exprs.isVolatile(value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
             convert(column, value);
@@ -216,13 +226,13 @@ final class AlterTableExecutor {
                             context.session().zone())));
         }
         ddl.dependencies().updateViews(table, ddl.current(table));
-        addConstraints(node.constraints());
+        addConstraints(node.constraints(), false);
     }
 
     private Expr bindDefault(ColumnDef column) {
         return columns.bind(
                 new SqlParser().parseExpression(Objects.requireNonNullElse(column.defaultSql(), "NULL")),
-                null,
+                column.isGenerated() ? table : null,
                 column,
                 "DEFAULT expressions");
     }
@@ -253,8 +263,9 @@ final class AlterTableExecutor {
             dropGeneration(drop, column);
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
-            convert(column, columns.bindGenerated(set.value(), table, column));
-            change(column.withDefault(ddl.store(set.value(), table.name())));
+            ColumnDef changed = columns.withExpression(column, set.value(), table);
+            convert(column, bindDefault(changed));
+            change(changed);
         }
     }
 
@@ -321,22 +332,37 @@ final class AlterTableExecutor {
         if (column.isIdentity()) {
             new SequenceCommands(ddl, List.of()).alter(sequenceOf(column), column.type());
         }
-        boolean assignable = Coercions.isAllowed(before.type(), column.type(), Coercions.Context.ASSIGNMENT);
         require(
-                assignable || using != null,
+                using != null || Coercions.isAllowed(before.type(), column.type(), Coercions.Context.ASSIGNMENT),
                 set,
                 ErrorCode.DATATYPE_MISMATCH,
                 "cannot be cast automatically to type " + column.type() + " without a USING clause");
-        require(
-                assignable || column.defaultSql() == null,
-                set,
-                ErrorCode.DATATYPE_MISMATCH,
-                "has a default that cannot be cast automatically to type " + column.type());
-        if (!column.isGenerated()) {
-            bindDefault(column);
+        ExplicitCasts.add(ddl, table, before, column.type());
+        TableDef current = ddl.current(table);
+        int ordinal = current.ordinalOf(column.name());
+        String defaultSql = current.columns().get(ordinal).defaultSql();
+        Expr value = using == null ? null : columns.bind(using, table, column, "transform expressions");
+        if (defaultSql != null) {
+            Expr source = bindRetained(defaultSql, column, set);
+            // A virtual column always shows the value of its expression.
+            value = column.generation() == Generation.VIRTUAL ? source : value;
         }
-        StoredExpressions.validateIndexes(table, table.ordinalOf(column.name()), column.type());
-        convert(column, using == null ? null : columns.bind(using, table, column, "transform expressions"));
+        StoredExpressions.validateIndexes(current, ordinal, column.type());
+        convert(column, value);
+    }
+
+    /** Binds the default or generation expression of a column under its new type. */
+    private Expr bindRetained(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
+        try {
+            return columns.bind(new SqlParser().parseExpression(sql), table, column, "DEFAULT expressions");
+        } catch (TarnException e) {
+            require(
+                    e.code() != ErrorCode.DATATYPE_MISMATCH,
+                    action,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "has a default that cannot be cast automatically to type " + column.type());
+            throw e;
+        }
     }
 
     private void require(boolean condition, AlterTableAction.AlterColumn action, ErrorCode code, String problem) {
@@ -347,7 +373,7 @@ final class AlterTableExecutor {
     }
 
     /** Adds constraints and validates them against the existing rows. */
-    private void addConstraints(List<TableConstraint> constraints) {
+    private void addConstraints(List<TableConstraint> constraints, boolean notValid) {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
         for (TableConstraint constraint : constraints) {
@@ -359,12 +385,33 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             TableDef current = ddl.current(table);
             if (constraint instanceof TableConstraint.Check check) {
-                ddl.schema().addCheck(current, specs.check(check, ddl));
+                CheckDef definition = specs.check(check, ddl);
+                add(definition.name(), notValid, () -> ddl.schema().addCheck(current, definition));
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                ddl.schema().addForeignKey(current, specs.foreignKey(key, ddl.names()));
+                ForeignKeySpec spec = specs.foreignKey(key, ddl.names());
+                add(spec.name(), notValid, () -> ddl.schema().addForeignKey(current, spec));
             } else if (constraint instanceof TableConstraint.Unique unique) {
                 ddl.schema().addUnique(current, specs.unique(unique));
             }
+        }
+    }
+
+    /** Adds a check constraint or foreign key. The engine requires existing rows to satisfy even a NOT VALID one. */
+    private void add(String name, boolean notValid, Runnable addition) {
+        try {
+            addition.run();
+        } catch (TarnException e) {
+            if (notValid && e.code().sqlState().startsWith("23")) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "a NOT VALID constraint that existing rows violate is not supported")
+                        .withHint("Correct the rows first. Adding \"" + name
+                                + "\" without NOT VALID reports one of them.");
+            }
+            throw e;
+        }
+        if (notValid) {
+            ddl.schema().setValidated(table, name, false);
         }
     }
 }

@@ -11,12 +11,14 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.api.Rows;
@@ -60,8 +62,8 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
 
     private void create(DdlContext ddl) {
         QueryPlanner planner = planner(ddl);
-        List<ColumnDef> columns =
-                TableCommands.columnsOf(ddl, planner.plan(node.query()).columns(), node.columns(), node);
+        PlannedQuery query = planner.context().withFixedLiterals(() -> planner.plan(node.query()));
+        List<ColumnDef> columns = TableCommands.columnsOf(ddl, query.columns(), node.columns(), node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "a view cannot have parameters");
         }
@@ -156,7 +158,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         private final References references;
 
         QueryRewriter(DdlContext ddl, BindContext bound) {
-            super(ddl.names(), ddl.withOffsets(bound));
+            super(ddl.names(), bound.coercer()::fixedText);
             this.references = bound.references();
         }
 
@@ -166,6 +168,11 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
             return name == null
                     ? table
                     : new NamedTable(qualified(name), table.asOf(), table.alias(), table.position());
+        }
+
+        @Override
+        public Expression expression(Expression expression) {
+            return super.expression(references.expand(expression));
         }
 
         @Override

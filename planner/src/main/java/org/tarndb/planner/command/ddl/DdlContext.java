@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -55,14 +54,11 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return new NameResolver(catalog(), session.searchPath());
     }
 
+    /** Creates the context for an expression that the statement stores or evaluates. */
     BindContext newBindContext() {
-        return new BindContext(latestNames(), null, session.cancellation());
-    }
-
-    /** Returns a mapping of bound literals to text that denotes the same instant in every session. */
-    UnaryOperator<String> withOffsets(BindContext bound) {
-        return literal ->
-                bound.coercer().withOffset(literal, session.context().session().zone());
+        BindContext context = new BindContext(latestNames(), null, session.cancellation());
+        context.coercer().fixLiterals(session.context());
+        return context;
     }
 
     Catalog catalog() {
@@ -101,7 +97,8 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return lock(name, type, ifExists, LockMode.ACCESS_EXCLUSIVE);
     }
 
-    private @Nullable SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
+    @Nullable
+    SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
         if (ifExists && names().find(name) == null) {
             skipMissing(type, name.toString());
             return null;
@@ -119,11 +116,6 @@ record DdlContext(SessionControl session, StatementScope scope) {
     @Nullable
     SchemaObject lockToAlter(QualifiedName name, ObjectType type, boolean ifExists) {
         return lock(name, actualType(name, type), ifExists);
-    }
-
-    /** Locks an object against other DDL without blocking its writers. */
-    SchemaObject lockToComment(QualifiedName name, ObjectType type) {
-        return Objects.requireNonNull(lock(name, type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
     }
 
     /** Returns the type of the view or sequence that a name of type TABLE denotes, and otherwise the given type. */
@@ -179,14 +171,13 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return true;
     }
 
-    /** Returns the SQL text to store for an expression of a table, and locks the sequences and types that it uses. */
-    String store(Expression expression, TableName table) {
-        return store(expression, table, newBindContext());
-    }
-
-    /** Stores an expression that may depend on the time zone. It must have been bound in {@code bound}. */
+    /**
+     * Returns the SQL text to store for an expression of a table, and locks the objects that it uses.
+     *
+     * @param bound the context in which the expression has been bound
+     */
     String store(Expression expression, TableName table, BindContext bound) {
-        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), withOffsets(bound));
+        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), bound.coercer()::fixedText);
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {
             if (object.name().isTemporary() && !table.isTemporary()) {

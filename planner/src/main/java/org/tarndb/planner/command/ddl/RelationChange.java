@@ -4,13 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A rewriter that adapts a view's query to a changed table or view. It changes only the FROM items, using aliases to
@@ -72,6 +79,25 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
                 .matcher(viewSql)
                 .find();
+    }
+
+    /** Rejects renaming a column that a view may select from a row value, because no alias preserves a field name. */
+    static void rejectFieldSelection(ViewDef view, String column) {
+        SqlPrinter.rewrite(new SqlParser().parse(view.sql()), new SqlRewriter() {
+            @Override
+            public Expression expression(Expression expression) {
+                if (expression instanceof FieldSelection selection
+                        && selection.field() != null
+                        && selection.field().text().equals(column)) {
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot rename column \"" + column + "\" because " + view.describe()
+                                            + " selects it from a row value")
+                            .withHint("Drop the view, rename the column, and recreate the view.");
+                }
+                return expression;
+            }
+        });
     }
 
     /** Returns a dependency of the view with the column's current name. */

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -89,9 +90,12 @@ final class DdlScript {
         script.statements.addAll(AccessScript.of(catalog));
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
-        catalog.withoutArchive()
-                .properties()
-                .forEach((name, value) -> script.statements.add("SET DATABASE " + name + " " + quoteLiteral(value)));
+        for (DatabaseProperty property : DatabaseProperty.values()) {
+            String value = catalog.withoutArchive().property(property);
+            if (value != null) {
+                script.statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
+            }
+        }
         return script.statements;
     }
 
@@ -144,6 +148,7 @@ final class DdlScript {
             }
         }
         statements.add(ddl.createTable(table, columns));
+        afterTables.addAll(DdlGenerator.addNotValidChecks(table));
     }
 
     private void addView(ViewDef view, Set<Long> added) {

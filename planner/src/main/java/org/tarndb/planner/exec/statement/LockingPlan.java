@@ -22,7 +22,7 @@ public record LockingPlan(Plan operators, List<ResultColumn> columns, List<SqlTy
     /** Returns whether the query has a data-modifying statement in WITH. */
     public boolean writes() {
         return operators instanceof WithSubPlans root
-                && root.subPlans().stream().anyMatch(SubPlan::isEager);
+                && root.subPlans().stream().anyMatch(SubPlan::isRequired);
     }
 
     @Override
