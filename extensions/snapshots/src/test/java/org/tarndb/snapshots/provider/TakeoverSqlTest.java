@@ -116,7 +116,8 @@ class TakeoverSqlTest {
     /** The two restored databases have the same database ID, and each is behind the location. */
     @Test
     void restoredBackupFencesOriginalAndEarlierRestore() throws Exception {
-        old.run("BACKUP TO '" + directory.resolve("backup") + "'");
+        String backups = "'" + directory.resolve("backups") + "'";
+        old.run("BACKUP TO " + backups, "RESTORE FROM " + backups + " TO '" + directory.resolve("backup") + "'");
         old.publish(location);
         old.run("CREATE TAG original ON " + location);
         String secondUrl = restore("second");
