@@ -185,9 +185,9 @@ final class MigrationWorkload {
         if (script.startsWith("LOCK") || random.nextInt(3) > 0) {
             return List.of(new Unit(statements, true));
         }
-        // A backfill is serializable with concurrent inserts only under a lock.
+        // A backfill or copy is serializable with concurrent writers only under a lock.
         return statements.stream()
-                .map(sql -> sql.startsWith("UPDATE")
+                .map(sql -> sql.matches("(UPDATE|INSERT).*")
                         ? new Unit(Stream.of("LOCK " + table, sql).toList(), true)
                         : new Unit(List.of(sql), false))
                 .toList();
