@@ -362,3 +362,11 @@ SET LOCAL search_path = '';
 SELECT * FROM tool;
 DROP TABLE nowhere.tool;
 --> ERROR 3F000
+
+-- A repeated key is dropped, and passes its name to an unnamed one.
+CREATE TABLE repeated (a int PRIMARY KEY CONSTRAINT ra UNIQUE, b int UNIQUE CONSTRAINT rb UNIQUE CONSTRAINT rc UNIQUE,
+    UNIQUE NULLS NOT DISTINCT (b), UNIQUE NULLS NOT DISTINCT (b));
+SELECT conname, contype FROM pg_constraint WHERE conrelid = 'repeated'::regclass AND contype <> 'n';
+--> ra|p
+--> rb|u
+--> repeated_b_key|u

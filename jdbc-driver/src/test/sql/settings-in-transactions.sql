@@ -101,3 +101,10 @@ SELECT count(*) FROM t;
 --> 0
 DECLARE failing CURSOR WITH HOLD FOR SELECT 1 / g FROM generate_series(0, 1) g;
 --> ERROR 22012
+
+-- A leading zero means octal.
+SET lock_timeout = '010s';
+SHOW lock_timeout;
+--> 8s
+SET lock_timeout = '08';
+--> ERROR 22023

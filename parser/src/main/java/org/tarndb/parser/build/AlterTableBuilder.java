@@ -91,12 +91,9 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitSetDataType(TarnParser.SetDataTypeContext context) {
-        if (context.collation() != null) {
-            builders.types.checkCollation(context.collation());
-        }
         return new AlterTableAction.SetDataType(
                 name(context.identifier()),
-                builders.types.type(context.typeName()),
+                builders.types.type(context.typeName(), context.collation()),
                 builders.expressions.optional(context.expression()),
                 source.position(context));
     }

@@ -24,6 +24,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     private @Nullable Expression defaultValue;
     private @Nullable Identity identity;
     private @Nullable Expression generatedAs;
+    private TarnParser.@Nullable CollationContext collation;
     private boolean stored;
     private Nullability nullability = Nullability.UNSPECIFIED;
 
@@ -37,7 +38,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
         context.columnOption().forEach(column::visit);
         return new ColumnDefinition(
                 column.name,
-                builders.types.type(context.typeName()),
+                builders.types.type(context.typeName(), column.collation),
                 column.defaultValue,
                 column.nullability,
                 column.identity,
@@ -81,7 +82,8 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
 
     @Override
     public @Nullable Void visitCollationOption(TarnParser.CollationOptionContext context) {
-        builders.types.checkCollation(context.collation());
+        rejectDuplicate(collation == null, context, "COLLATE");
+        collation = context.collation();
         return null;
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -268,7 +269,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 ? NullOrder.UNSPECIFIED
                 : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;
         return new SortItem(
-                builders.expressions.expression(context.expression()),
+                Collate.strip(builders.expressions.expression(context.expression())),
                 context.DESC() != null,
                 nulls,
                 source.position(context));

@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -182,11 +183,7 @@ final class OperatorChain {
                     left);
         }
         if (operation instanceof CollateClauseContext collate) {
-            builders.types.checkCollation(collate.collation());
-            if (builders.types.hasAsciiCase(collate.collation()) && convertsCase(collate)) {
-                throw builders.source.unsupported(collate, "case conversion with this collation");
-            }
-            return left;
+            return new Collate(left, builders.types.isAscii(collate.collation()), left.position());
         }
         if (operation instanceof OverlapsTestContext overlaps) {
             return overlaps(left, overlaps);
@@ -196,20 +193,6 @@ final class OperatorChain {
         return level(operation) == Precedence.RANGE
                 ? rangeTest(left, operation, negated)
                 : truthTest(left, operation, negated);
-    }
-
-    /** Returns whether a COLLATE clause is within a case conversion, or next to a case-insensitive operator. */
-    private static boolean convertsCase(CollateClauseContext clause) {
-        for (ParserRuleContext outer = clause; outer != null; outer = outer.getParent()) {
-            if (outer instanceof FunctionCallContext call
-                    && call.functionName().getStop().getText().matches("(?i)lower|upper|initcap|casefold")) {
-                return true;
-            }
-        }
-        List<ParseTree> chain = clause.getParent().children;
-        int index = chain.indexOf(clause);
-        return chain.subList(Math.max(index - 1, 1), Math.min(index + 2, chain.size())).stream()
-                .anyMatch(neighbor -> neighbor.getText().matches("(?is)((not)?ilike|!?~~?\\*).*"));
     }
 
     private Expression infix(Expression left, InfixOperationContext context) {

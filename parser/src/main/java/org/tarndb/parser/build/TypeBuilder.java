@@ -168,24 +168,20 @@ final class TypeBuilder {
         }
     }
 
-    /** Rejects a COLLATE clause that would change the sort order. */
-    void checkCollation(@Nullable CollationContext context) {
-        if (context == null) {
-            return;
-        }
-        String name = collationName(context);
+    /** Builds the type of a column. */
+    TypeName type(TypeNameContext context, @Nullable CollationContext collation) {
+        TypeName type = type(context);
+        boolean ascii = collation != null && isAscii(collation);
+        return new TypeName(type.name(), type.modifiers(), type.interval(), type.array(), ascii, type.position());
+    }
+
+    /** Returns whether a collation has ASCII rules for case. Rejects a collation that would change the sort order. */
+    boolean isAscii(CollationContext context) {
+        String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName())).toString();
         if (!COLLATIONS.contains(name)) {
             throw source.unsupported(context, "collation \"" + name + "\"");
         }
+        return !name.equals("default") && !name.equals("pg_c_utf8");
     }
 
-    /** Returns whether a collation converts the case of ASCII letters only. */
-    boolean hasAsciiCase(CollationContext context) {
-        return Set.of("C", "POSIX", "ucs_basic").contains(collationName(context));
-    }
-
-    private String collationName(CollationContext context) {
-        return NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
-                .toString();
-    }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.parser.print;
 
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -209,6 +210,11 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
             out.add(" WHEN ").expression(branch.when()).add(" THEN ").expression(branch.then());
         }
         return out.clause(" ELSE ", node.otherwise()).add(" END");
+    }
+
+    @Override
+    public SqlBuffer visitCollate(Collate node) {
+        return out.expression(node.operand(), Precedence.COLLATE).add(node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
     }
 
     @Override

@@ -104,7 +104,7 @@ final class SqlBuffer {
     }
 
     SqlBuffer type(TypeName type) {
-        return TypePrinter.print(this, rewriter.type(type));
+        return TypePrinter.print(this, rewriter.type(type)).addIf(type.ascii(), " COLLATE \"C\"");
     }
 
     SqlBuffer expression(Expression expression) {

@@ -156,6 +156,9 @@ public final class Coercer {
         if (expr instanceof ParameterRef parameter && other.kind() != TypeKind.UNKNOWN) {
             parameters.setTarget(parameter.index(), other);
         }
+        if (other.baseType().equals(SqlType.NAME)) {
+            return coerce(coerce(expr, other.unconstrained()), other);
+        }
         return coerce(
                 expr,
                 expr instanceof ParameterRef && other.kind().isInteger() ? SqlType.BIGINT : other.unconstrained());

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,9 @@ final class ColumnLabels {
         if (node instanceof Slice slice) {
             return of(slice.operand(), subqueries);
         }
+        if (node instanceof Collate collate) {
+            return of(collate.operand(), subqueries);
+        }
         if (node instanceof Cast cast) {
             return cast.type().name().last().text();
         }
@@ -56,6 +60,9 @@ final class ColumnLabels {
         }
         if (node instanceof SpecialValue value) {
             return value.kind().name().toLowerCase(Locale.ROOT);
+        }
+        if (node instanceof Collate collate) {
+            return name(collate.operand(), subqueries);
         }
         if (node instanceof Cast cast) {
             return name(cast.operand(), subqueries);

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -99,7 +100,7 @@ public final class ExpressionBinder {
         return bindOperand(
                 node instanceof SpecialValue value && value.kind() == SpecialValue.Kind.CURRENT_TIME
                         ? new SpecialValue(SpecialValue.Kind.LOCALTIME, value.precision(), value.position())
-                        : node);
+                        : Collate.strip(node));
     }
 
     public List<Expr> bindOperands(List<Expression> nodes) {

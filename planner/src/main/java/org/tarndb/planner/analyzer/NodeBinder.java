@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.type.Collation;
+import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -179,7 +181,13 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (!Coercions.isAllowed(operand.type(), type, Coercions.Context.EXPLICIT)) {
             throw Casts.cannotCast(operand.type(), type);
         }
-        return coercer.coerce(operand, type);
+        return coercer.coerce(operand, Collation.of(operand.type()).passTo(type));
+    }
+
+    @Override
+    public Expr visitCollate(Collate node) {
+        Expr operand = binder.bind(node.operand());
+        return coercer.coerce(operand, TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT));
     }
 
     @Override
@@ -212,7 +220,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         List<Expr> bound = binder.bindOperands(arguments);
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null && Casts.exists(bound.get(0).type(), target)) {
-            return coercer.coerce(bound.get(0), target);
+            return cast(bound.get(0), target);
         }
         Expr call = context.call(context.resolve(function, bound, names), bound);
         return function.equals("nullif") ? adjustNullIf(call, bound) : call;
@@ -329,7 +337,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitLike(Like node) {
-        Expr operand = binder.bindOperand(node.operand());
+        Expr operand = binder.bindOperand(node.ignoreCase() ? node.operand() : Collate.strip(node.operand()));
         Expr pattern = node.escape() == null
                 ? binder.bindOperand(node.pattern())
                 : call("like_escape", node.pattern(), node.escape());

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.type.Collation;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.storage.catalog.Catalog;
@@ -41,7 +42,16 @@ public final class TypeNames {
         } else {
             type = builtin(name);
         }
+        type = name.ascii() ? collate(type, Collation.C) : type;
         return name.array() ? SqlType.array(type) : type;
+    }
+
+    /** Applies a COLLATE clause. */
+    static SqlType collate(SqlType type, Collation collation) {
+        if (!type.baseType().kind().isCharacter()) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "collations are not supported by type " + type);
+        }
+        return collation.applyTo(type);
     }
 
     private static SqlType builtin(TypeName name) {

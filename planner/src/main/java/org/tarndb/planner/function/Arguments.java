@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.Collation;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -23,6 +24,7 @@ public final class Arguments {
     private final EvaluationContext context;
     private final @Nullable Object[] values;
     private final AtomicReference<@Nullable CacheEntry> cache;
+    private @Nullable Collation collation;
     private int steps;
 
     private record CacheEntry(Object key, Object value) {}
@@ -108,6 +110,14 @@ public final class Arguments {
 
     public SqlType type(int index) {
         return types.get(index);
+    }
+
+    /** Returns whether the collation restricts case conversion and character classes to ASCII. */
+    public boolean hasAsciiRules() {
+        if (collation == null) {
+            collation = Collation.of(types);
+        }
+        return collation == Collation.C;
     }
 
     public SqlType resultType() {

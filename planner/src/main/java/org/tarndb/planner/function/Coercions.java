@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.Collation;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -127,7 +128,9 @@ public final class Coercions {
         if (candidate.kind() == TypeKind.UNKNOWN) {
             return SqlType.TEXT;
         }
-        return Collections.frequency(types, candidate) == types.size() ? candidate : candidate.unconstrained();
+        int matching = Collections.frequency(types, candidate)
+                + (candidate.equals(SqlType.NAME) ? Collections.frequency(types, SqlType.UNKNOWN) : 0);
+        return matching == types.size() ? candidate : Collation.of(types).passTo(candidate.unconstrained());
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {

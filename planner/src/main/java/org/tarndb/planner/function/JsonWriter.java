@@ -53,7 +53,7 @@ public final class JsonWriter {
             default -> {
                 boolean number = value instanceof Double real
                         ? Double.isFinite(real)
-                        : type.kind().isNumeric();
+                        : type.kind().isNumeric() && !type.equals(SqlType.OID);
                 yield add(number ? scalar(value, type) : JsonText.quote(scalar(value, type)));
             }
         };

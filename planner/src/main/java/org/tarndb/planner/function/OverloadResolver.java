@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.Collation;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -179,7 +180,7 @@ final class OverloadResolver {
         List<ResolvedCall.Column> columns = new ArrayList<>();
         for (Signature.Parameter result : signature.results()) {
             columns.add(new ResolvedCall.Column(
-                    Objects.requireNonNullElse(result.name(), name), instantiate(result.type(), signature)));
+                    Objects.requireNonNullElse(result.name(), name), Collation.of(types).passTo(instantiate(result.type(), signature))));
         }
         List<ResolvedCall.Default> defaults = new ArrayList<>();
         for (int i = types.size(); i < signature.parameters().size(); i++) {
@@ -211,7 +212,7 @@ final class OverloadResolver {
                     ? !isUnknown(i)
                     : type.unconstrained().equals(target)
                             || (type.kind() == TypeKind.VARCHAR && target.kind() == TypeKind.TEXT);
-            targets.add(unchanged ? type : target);
+            targets.add(unchanged ? type : Collation.of(type).passTo(target));
         }
         return targets;
     }

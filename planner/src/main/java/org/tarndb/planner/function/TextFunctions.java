@@ -126,13 +126,13 @@ final class TextFunctions implements FunctionLibrary {
     }
 
     private static void transformation(Declarations d) {
-        d.scalar("upper ucase(text) -> text", "Converts to upper case.", a -> map(a.text(0), Character::toUpperCase));
-        d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0)));
+        d.scalar("upper ucase(text) -> text", "Converts to upper case.", a -> mapCase(a.text(0), Character::toUpperCase, a));
+        d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0), a));
         d.scalar(
                 "casefold(text) -> text",
                 "Removes case distinctions.",
-                a -> lower(map(a.text(0), Character::toUpperCase)));
-        d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> capitalize(a.text(0)));
+                a -> lower(mapCase(a.text(0), Character::toUpperCase, a), a));
+        d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> capitalize(a.text(0), a.hasAsciiRules()));
         d.scalar(
                 "reverse(text) -> text",
                 "Reverses the characters.",
@@ -341,6 +341,15 @@ final class TextFunctions implements FunctionLibrary {
         return map(text, Character::toLowerCase);
     }
 
+    /** Converts to lower case in the collation of a call. */
+    static String lower(String text, Arguments a) {
+        return mapCase(text, Character::toLowerCase, a);
+    }
+
+    private static String mapCase(String text, IntUnaryOperator mapping, Arguments a) {
+        return map(text, a.hasAsciiRules() ? c -> c < 0x80 ? mapping.applyAsInt(c) : c : mapping);
+    }
+
     /** Maps each code point, deleting those that map to -1. */
     private static String map(String text, IntUnaryOperator mapping) {
         StringBuilder result = new StringBuilder(text.length());
@@ -362,11 +371,13 @@ final class TextFunctions implements FunctionLibrary {
         return map(a.text(0), codePoint -> mapping.getOrDefault(codePoint, codePoint));
     }
 
-    private static String capitalize(String text) {
+    private static String capitalize(String text, boolean ascii) {
         StringBuilder result = new StringBuilder(text.length());
-        text.codePoints().forEach(codePoint -> {
-            boolean inWord = !result.isEmpty() && Character.isLetterOrDigit(result.codePointBefore(result.length()));
-            result.appendCodePoint(inWord ? Character.toLowerCase(codePoint) : Character.toUpperCase(codePoint));
+        int limit = ascii ? 0x80 : Integer.MAX_VALUE;
+        text.codePoints().forEach(c -> {
+            int previous = result.isEmpty() ? ' ' : result.codePointBefore(result.length());
+            boolean inWord = previous < limit && Character.isLetterOrDigit(previous);
+            result.appendCodePoint(c >= limit ? c : inWord ? Character.toLowerCase(c) : Character.toUpperCase(c));
         });
         return result.toString();
     }

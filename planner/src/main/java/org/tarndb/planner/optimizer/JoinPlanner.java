@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.planner.exec.join.GroupJoin;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -39,6 +40,10 @@ final class JoinPlanner {
     private final PhysicalPlanner planner;
     /** The correlation variable for the index nested loop candidates of each join. */
     private final Map<Join, Integer> variables = new IdentityHashMap<>();
+    /** The decorrelated joins that must be a {@link GroupJoin}. */
+    private final Map<RelNode, Fallback> fallbacks = new IdentityHashMap<>();
+
+    private record Fallback(RelNode perRow, int variable) {}
 
     JoinPlanner(PhysicalPlanner planner) {
         this.planner = planner;
@@ -63,6 +68,10 @@ final class JoinPlanner {
     Candidate planJoin(Join join, RequiredProperties required) {
         Request request = new Request(
                 join, JoinCondition.of(join), required, planner.estimator().rows(join));
+        Fallback fallback = fallbacks.get(join);
+        if (fallback != null) {
+            return groupJoin(request, fallback);
+        }
         List<Candidate> candidates = new ArrayList<>();
         JoinKind kind = request.condition.kind();
         JoinKind swapped = swapSides(kind);
@@ -84,6 +93,14 @@ final class JoinPlanner {
             candidates.add(planner.plan(joinDistinct(request), required));
         }
         return cheapest(candidates, required);
+    }
+
+    private Candidate groupJoin(Request request, Fallback fallback) {
+        List<HashJoin.Key> keys = request.condition.keys();
+        Candidate plain = keys.isEmpty() ? nestedLoop(request) : hash(request, false, JoinKind.LEFT);
+        List<Plan> inputs = plain.plan().inputs();
+        HashJoin join = HashJoin.of(inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows);
+        return new Candidate(new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable), plain.cost(), plain.ordered());
     }
 
     /** Rewrites a semi join as an inner join with the distinct right keys, which can then search the left table. */
@@ -271,7 +288,7 @@ final class JoinPlanner {
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {
         List<Candidate> candidates = new ArrayList<>();
         candidates.add(asCorrelate(correlate, required));
-        RelNode join = Decorrelator.decorrelate(correlate);
+        RelNode join = Decorrelator.decorrelate(correlate, (groups, perRow) -> fallbacks.put(groups, new Fallback(perRow, correlate.getCorrelationId().getId())));
         if (join != null) {
             candidates.add(planner.plan(join, required));
         }

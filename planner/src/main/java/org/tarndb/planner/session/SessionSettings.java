@@ -37,7 +37,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
     private static final String BOOLEAN = "on|off|true|false|yes|no|1|0";
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,10}) *(ms|s|min|h|d|)");
+    private static final Pattern DURATION = Pattern.compile("(0[0-7]{0,11}|[1-9]\\d{0,9}) *(ms|s|min|h|d|)");
     /** The milliseconds in each unit, largest first. */
     private static final List<Map.Entry<String, Long>> UNITS = List.of(
             Map.entry("d", 86_400_000L),
@@ -535,7 +535,7 @@ final class SessionSettings {
     private static long parseDuration(String name, String text) {
         Matcher matcher = DURATION.matcher(text.strip());
         long millis = matcher.matches()
-                ? Long.parseLong(matcher.group(1))
+                ? Long.decode(matcher.group(1))
                         * UNITS.stream()
                                 .filter(unit -> unit.getKey().equals(matcher.group(2)))
                                 .mapToLong(Map.Entry::getValue)
@@ -550,12 +550,12 @@ final class SessionSettings {
 
     /** Parses a size in bytes. The default unit is kilobytes. */
     private static long parseSize(String name, String text) {
-        Matcher matcher = Pattern.compile("(\\d{1,9}) *(b|kb|mb|gb|)")
+        Matcher matcher = Pattern.compile("(0[0-7]{0,9}|[1-9]\\d{0,8}) *(b|kb|mb|gb|)")
                 .matcher(text.strip().toLowerCase(Locale.ROOT));
         if (!matcher.matches()) {
             throw invalidValue(name, text).withHint("Specify a size such as '64MB'.");
         }
-        return Long.parseLong(matcher.group(1))
+        return Long.decode(matcher.group(1))
                 << switch (matcher.group(2)) {
                     case "b" -> 0;
                     case "mb" -> 20;

@@ -120,8 +120,9 @@ public final class InformationSchema {
         }));
     }
 
+    /** Returns a string column. One that holds identifiers truncates the literals that it is compared with. */
     static Column text(String name) {
-        return new Column(name, VARCHAR);
+        return new Column(name, name.matches(".*_(catalog|schema|name)|grant(or|ee)") ? SqlType.NAME : VARCHAR);
     }
 
     static Column number(String name) {

@@ -125,7 +125,7 @@ final class PgCatalog {
         List<ViewBuilder<?>> views = new ArrayList<>();
         views.add(named("pg_am", "amname", PgRelationViews.HEAP, PgRelationViews.BTREE)
                 .column("amtype text", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i'));
-        views.add(named("pg_collation", "collname", PgTypeViews.DEFAULT_COLLATION)
+        views.add(named("pg_collation", "collname", PgTypeViews.DEFAULT_COLLATION, PgTypeViews.C_COLLATION)
                 .constants("collnamespace oid=11, collowner oid=10, collprovider text=d, collisdeterministic bool=t"));
         views.add(named("pg_language", "lanname", new NamedOid(12, "internal")));
         views.add(named("pg_tablespace", "spcname", new NamedOid(1663, "pg_default"))

@@ -2,6 +2,7 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import org.tarndb.storage.type.Collation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,6 +24,7 @@ import org.tarndb.storage.type.TypeOids;
 /** The views of {@code pg_catalog} that describe types and functions. */
 final class PgTypeViews {
     static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
+    static final NamedOid C_COLLATION = new NamedOid(950, "C");
 
     private static final long ANYELEMENT_OID = 2283;
 
@@ -86,6 +88,9 @@ final class PgTypeViews {
     }
 
     static long collation(SqlType type) {
+        if (Collation.of(type) == Collation.C) {
+            return C_COLLATION.oid();
+        }
         return type.baseType().kind().isCharacter() ? DEFAULT_COLLATION.oid() : 0;
     }
 

@@ -2,8 +2,8 @@ package org.tarndb.storage.type;
 
 /** The CHAR type. Values are padded with spaces, which comparisons ignore. */
 final class CharType extends TextType {
-    CharType(int length) {
-        super(TypeKind.CHAR, length);
+    CharType(int length, int collation) {
+        super(TypeKind.CHAR, length, collation);
     }
 
     @Override

@@ -90,8 +90,8 @@ public abstract class SqlType {
             case SMALLINT, INTEGER, BIGINT -> new IntegerType(kind, precision);
             case DECIMAL -> new NumericType(precision, scale);
             case REAL, DOUBLE_PRECISION -> new FloatType(kind);
-            case CHAR -> new CharType(precision);
-            case VARCHAR, TEXT, UNKNOWN -> new TextType(kind, precision);
+            case CHAR -> new CharType(precision, scale);
+            case VARCHAR, TEXT, UNKNOWN -> new TextType(kind, precision, scale);
             case BYTEA -> new ByteaType(precision);
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
             case INTERVAL -> new IntervalType(precision, scale);
@@ -162,7 +162,7 @@ public abstract class SqlType {
         return precision;
     }
 
-    /** Returns the fractional digits of a NUMERIC, the code for the fields of an INTERVAL, or else 0. */
+    /** Returns the fractional digits of a NUMERIC, the code of an INTERVAL's fields or a {@link Collation}, or 0. */
     public final int scale() {
         return scale;
     }

@@ -9,8 +9,11 @@ import org.tarndb.storage.error.TarnException;
 
 /** The TEXT and VARCHAR types, and the base of other types that hold strings. Strings compare by code point. */
 class TextType extends SqlType {
-    TextType(TypeKind kind, int length) {
-        super(kind, length, 0);
+    TextType(TypeKind kind, int length, int collation) {
+        super(kind, length, collation);
+        if (collation >= Collation.values().length) {
+            throw new IllegalArgumentException("invalid collation " + collation);
+        }
     }
 
     @Override

@@ -47,6 +47,13 @@ public final class TimeZones {
     private static final Pattern TZ_ABBREVIATIONS = Pattern.compile(
             "(A[CEKW]?|NZ?|[CEHIMP])[SD]T|[CEW]ES?T|MES?T|[CEW]AT|(B|Ch|J|K|S|SA)ST|GMT|UTC|HKT|PKT|MS[DK]|WI(B|T|TA)");
 
+    /** The zones that Java names differently from the tz database. */
+    private static final Pattern MISNAMED_ZONES = Pattern.compile(
+            ".*/(Adak|Aleutian|Atka|Casablanca|Casey|El_Aaiun|Johnston|Minsk|Pitcairn|Troll|Windhoek)|MET|SystemV/.*");
+
+    /** The zones that were renamed between 1970 and 2000 without a change of their offset. */
+    private static final Pattern RENAMED_ZONES = Pattern.compile(".*/(Gaza|Guam|Hebron|Juba|Khartoum|Saipan)");
+
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
     private static final Map<String, String> REGIONS = regions();
 
@@ -141,20 +148,22 @@ public final class TimeZones {
     /**
      * Returns the abbreviation of a time, which is Java's unless the tz database uses digits.
      *
-     * @throws TarnException FEATURE_NOT_SUPPORTED if the zone's rules have changed since, because Java knows only the
-     *     current names
+     * @throws TarnException FEATURE_NOT_SUPPORTED if Java may not know the name that the zone had at that time
      */
     public static String abbreviation(ZonedDateTime time) {
         ZoneRules rules = time.getZone().getRules();
         List<ZoneOffsetTransition> transitions = rules.getTransitions();
-        if (!transitions.isEmpty()
+        String id = time.getZone().getId();
+        boolean misnamed = MISNAMED_ZONES.matcher(id).matches();
+        if (!misnamed && !transitions.isEmpty()
                 && time.toInstant().isBefore(transitions.get(0).getInstant())) {
             return "LMT";
         }
-        if (!rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
+        int firstYear = RENAMED_ZONES.matcher(id).matches() ? 2001 : 1970;
+        if (misnamed || (!transitions.isEmpty() && time.getYear() < firstYear) || !rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "former abbreviations of time zone " + time.getZone() + " are not supported")
+                            "the abbreviation of time zone " + id + " at this time is not supported")
                     .withHint("Use the pattern OF instead of TZ.");
         }
         String name = time.getZone().equals(ZoneOffset.UTC)

@@ -46,7 +46,6 @@ public final class ForeignKeyEnforcer {
 
     private final RunningStatement statement;
     private final ReferenceChecks checks;
-    private final OriginalRows originalRows;
     private final ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
     private final Map<Long, ForeignKeyMapping> lockedMappings = new HashMap<>(4);
@@ -58,8 +57,7 @@ public final class ForeignKeyEnforcer {
         this.addedReferences = new PendingKeys(statement);
         this.removedKeys = new PendingKeys(statement);
         this.checks = new ReferenceChecks(statement);
-        this.originalRows = new OriginalRows(statement);
-        this.actions = new ReferentialActions(statement, target, originalRows);
+        this.actions = new ReferentialActions(statement, target, checks);
     }
 
     /** Returns whether the table has a foreign key or is referenced by one. */
@@ -87,25 +85,23 @@ public final class ForeignKeyEnforcer {
         trackReferences(table, null, row);
     }
 
-    /** Records an update. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, oldRow, newRow);
     }
 
-    /** Records a deletion. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
         trackKeyRemoval(table, key, oldRow, null);
     }
 
     /** Returns the key that a row had when the statement began. Call before changing its primary key. */
     public byte[] originalKey(TableDef table, byte[] key) {
-        return originalRows.originalKey(table, key);
+        return actions.originalKey(table, key);
     }
 
     /** Records that a row has been reinserted under a new primary key. */
     public void recordMove(TableDef table, byte[] key, byte[] originalKey) {
-        originalRows.recordMove(table, key, originalKey);
+        actions.recordMove(table, key, originalKey);
     }
 
     private void trackReferences(TableDef table, byte @Nullable [] oldRow, byte[] newRow) {
@@ -139,9 +135,10 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             removedKeys.addIfImmediate(mapping, key);
-            byte[] before = originalRows.atStart(table, rowKey, oldRow);
-            byte[] originalKey = before == null ? null : mapping.keyOf(before);
-            applyRule(new KeyRemoval(mapping, key, originalKey, newRow), rowKey);
+            KeyRemoval removal = new KeyRemoval(mapping, key, originalKey(table, rowKey), newRow);
+            if (removal.action() != ReferentialAction.NO_ACTION) {
+                actions.add(removal);
+            }
         }
     }
 
@@ -150,14 +147,6 @@ public final class ForeignKeyEnforcer {
         return Arrays.equals(key, mapping.keyOf(newRow))
                 && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION
                         || mapping.haveIdenticalKeys(oldRow, newRow));
-    }
-
-    private void applyRule(KeyRemoval removal, byte[] rowKey) {
-        if (removal.action() == ReferentialAction.RESTRICT) {
-            checks.enforceRestrict(removal.mapping(), removal.key(), rowKey);
-        } else if (removal.action() != ReferentialAction.NO_ACTION) {
-            actions.add(removal);
-        }
     }
 
     private ForeignKeyMapping mapping(ForeignKeyReference reference) {
@@ -190,7 +179,7 @@ public final class ForeignKeyEnforcer {
      */
     public void check() {
         addedReferences.drain(checks::requireKeyExists);
-        removedKeys.drain(checks::requireUnreferenced);
+        removedKeys.drain((mapping, key) -> checks.requireUnreferenced(mapping, key, false));
     }
 
     /**
@@ -214,7 +203,7 @@ public final class ForeignKeyEnforcer {
         addedReferences.drain(checks::requireKeyExists);
         removedKeys.drain((mapping, key) -> {
             try {
-                checks.requireUnreferenced(mapping, key);
+                checks.requireUnreferenced(mapping, key, false);
             } catch (TarnException e) {
                 throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION && hasAction(mapping.key())
                         ? mapping.missedActionError(e)

@@ -24,11 +24,9 @@ import org.tarndb.txn.view.WriteSetIndexes;
  */
 final class ReferenceChecks {
     private final RunningStatement statement;
-    private final WriteSetIndexes entriesAtStart;
 
     ReferenceChecks(RunningStatement statement) {
         this.statement = statement;
-        this.entriesAtStart = new WriteSetIndexes(statement.transaction().sorts(), statement::throwIfCancelled);
         statement.awaitForeignKeyIndexes();
     }
 
@@ -103,9 +101,10 @@ final class ReferenceChecks {
     /**
      * Checks that no row references a removed key. The caller's lock on the referenced row prevents new references.
      *
-     * @throws TarnException FOREIGN_KEY_VIOLATION
+     * @param restrict whether a reference is a violation even if another row now has the key
+     * @throws TarnException FOREIGN_KEY_VIOLATION or RESTRICT_VIOLATION
      */
-    void requireUnreferenced(ForeignKeyMapping mapping, byte[] referencedKey) {
+    void requireUnreferenced(ForeignKeyMapping mapping, byte[] referencedKey, boolean restrict) {
         RowLookup rows = mapping.rowsReferencing(referencedKey);
         if (rows == null) {
             return;
@@ -122,13 +121,13 @@ final class ReferenceChecks {
                 }
                 return;
             }
-            if (exists(mapping, referencedKey, tip)) {
+            if (!restrict && exists(mapping, referencedKey, tip)) {
                 return; // Another row now has the key.
             }
             if (own != null) {
-                throw mapping.stillReferencedError(referencedKey, own, false);
+                throw mapping.stillReferencedError(referencedKey, own, restrict);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor, false);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor, restrict);
         }
     }
 
@@ -167,31 +166,4 @@ final class ReferenceChecks {
         return table != null && sameVersion(table.rows().get(found.key()), found.row());
     }
 
-    /**
-     * Enforces RESTRICT: no row may have referenced the key when the statement began.
-     *
-     * @param except the row key of the referenced row, which may reference itself
-     * @throws TarnException RESTRICT_VIOLATION
-     */
-    void enforceRestrict(ForeignKeyMapping mapping, byte[] referencedKey, byte[] except) {
-        RowLookup rows = mapping.rowsReferencing(referencedKey);
-        if (rows == null) {
-            return;
-        }
-        boolean selfReferencing =
-                mapping.referencing().id() == mapping.referenced().id();
-        byte[] waitedFor = null;
-        while (true) {
-            DatabaseVersion tip = statement.tip();
-            FoundRow referencingRow =
-                    rows.firstAtStart(statement, tip, entriesAtStart, selfReferencing ? except : null);
-            if (referencingRow == null) {
-                return;
-            }
-            if (statement.writeSetAtStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
-                throw mapping.stillReferencedError(referencedKey, referencingRow, true);
-            }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor, true);
-        }
-    }
 }

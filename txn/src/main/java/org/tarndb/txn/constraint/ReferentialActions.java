@@ -1,5 +1,10 @@
 package org.tarndb.txn.constraint;
 
+import java.nio.ByteBuffer;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.SortedStore;
+import java.util.Objects;
+import java.util.HashMap;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -20,24 +25,24 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
 
 /**
- * The CASCADE, SET NULL and SET DEFAULT actions of one statement.
+ * The RESTRICT, CASCADE, SET NULL and SET DEFAULT actions of one statement.
  *
  * <p>Actions run after the statement's own changes, in rounds of one foreign key each. A row whose primary key changes
  * is absent until the round ends, which lets rows swap keys but means that no other foreign key may search for it. Each
  * round can queue further rounds, so long chains need no recursion.
  *
- * <p>An action affects only the rows that reference the removed key now and that referenced the same row when the
- * statement began ("matching rows" in ISO/IEC 9075-2, subclause 11.8). If keys change from 1 to 2 and from 2 to 3, a
- * row updated from 1 to 2 is not updated again.
+ * <p>As in PostgreSQL, an action affects the rows that reference the removed key when it runs. The exception is a row
+ * that has followed another referenced row to that key: if keys change from 1 to 2 and from 2 to 3, a row updated from
+ * 1 to 2 is not updated again. PostgreSQL accepts such changes only in the opposite order, with the same result.
  */
 final class ReferentialActions {
     /**
      * The deletion or update of a referenced key.
      *
-     * @param originalKey the row's key when the statement began, or null if it had none
+     * @param rowId the referenced row's primary key when the statement began
      * @param newRow the updated row, or null for a deletion
      */
-    record KeyRemoval(ForeignKeyMapping mapping, byte[] key, byte @Nullable [] originalKey, byte @Nullable [] newRow) {
+    record KeyRemoval(ForeignKeyMapping mapping, byte[] key, byte[] rowId, byte @Nullable [] newRow) {
         ReferentialAction action() {
             ForeignKeyDef foreignKey = mapping.key();
             return newRow == null ? foreignKey.onDelete() : foreignKey.onUpdate();
@@ -50,19 +55,38 @@ final class ReferentialActions {
 
     private final RunningStatement statement;
     private final ForeignKeyEnforcer.ActionTarget target;
-    private final OriginalRows originalRows;
+    private final ReferenceChecks checks;
+    /** For each table, maps the current key of a moved row to its key at the start of the statement. */
+    private final Map<Long, StoreEditor> originalKeys = new HashMap<>();
+    /** For each foreign key, maps a cascaded reference and its row's original key to the referenced row's ID. */
+    private final Map<Long, StoreEditor> followed = new HashMap<>();
     /** The removals by foreign key ID. */
     private final Map<Long, SpillQueue<ForeignKeyMapping>> pending = new LinkedHashMap<>();
 
-    ReferentialActions(RunningStatement statement, ForeignKeyEnforcer.ActionTarget target, OriginalRows originalRows) {
+    ReferentialActions(RunningStatement statement, ForeignKeyEnforcer.ActionTarget target, ReferenceChecks checks) {
         this.statement = statement;
         this.target = target;
-        this.originalRows = originalRows;
+        this.checks = checks;
+    }
+
+    byte[] originalKey(TableDef table, byte[] key) {
+        StoreEditor moves = originalKeys.get(table.id());
+        return moves == null ? key : Objects.requireNonNullElse(moves.get(key), key);
+    }
+
+    void recordMove(TableDef table, byte[] key, byte[] originalKey) {
+        originalKeys.put(table.id(), put(originalKeys.get(table.id()), table, key, originalKey));
+    }
+
+    private StoreEditor put(@Nullable StoreEditor store, TableDef table, byte[] key, byte[] value) {
+        StoreEditor editor = store == null ? SortedStore.empty().edit() : store;
+        editor.put(key, value);
+        return statement.spillIfLarge(table, editor);
     }
 
     void add(KeyRemoval removal) {
         pending.computeIfAbsent(removal.mapping.key().id(), id -> statement.newQueue())
-                .add(removal.mapping, removal.key, removal.originalKey, removal.newRow);
+                .add(removal.mapping, removal.key, removal.rowId, removal.newRow);
     }
 
     /** Runs the pending actions of one foreign key. Returns false if none were pending. */
@@ -73,12 +97,16 @@ final class ReferentialActions {
         Iterator<SpillQueue<ForeignKeyMapping>> rounds = pending.values().iterator();
         SpillQueue<ForeignKeyMapping> round = rounds.next();
         rounds.remove();
-        round.drain(item -> run(new KeyRemoval(item.tag(), item.get(0), item.getOrNull(1), item.getOrNull(2))));
+        round.drain(item -> run(new KeyRemoval(item.tag(), item.get(0), item.get(1), item.getOrNull(2))));
         return true;
     }
 
     private void run(KeyRemoval removal) {
         statement.throwIfCancelled();
+        if (removal.action() == ReferentialAction.RESTRICT) {
+            checks.requireUnreferenced(removal.mapping, removal.key, true);
+            return;
+        }
         ForeignKeyDef key = removal.mapping.key();
         long tableId = removal.mapping.referencing().id();
         statement.lockForWriting(tableId);
@@ -109,11 +137,15 @@ final class ReferentialActions {
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
-        if (removal.originalKey == null || !Arrays.equals(mapping.existingReference(current), removal.key)) {
-            return false;
-        }
-        byte[] before = originalRows.atStart(mapping.referencing(), key, current);
-        return before != null && Arrays.equals(mapping.existingReference(before), removal.originalKey);
+        StoreEditor cascaded = followed.get(mapping.key().id());
+        byte[] rowId = cascaded == null ? null : cascaded.get(referenceId(mapping, removal.key, key));
+        return Arrays.equals(mapping.existingReference(current), removal.key)
+                && (rowId == null || Arrays.equals(rowId, removal.rowId));
+    }
+
+    private byte[] referenceId(ForeignKeyMapping mapping, byte[] referencedKey, byte[] rowKey) {
+        byte[] rowId = originalKey(mapping.referencing(), rowKey);
+        return ByteBuffer.allocate(referencedKey.length + rowId.length).put(referencedKey).put(rowId).array();
     }
 
     private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
@@ -121,6 +153,11 @@ final class ReferentialActions {
         if (removal.deletesRows()) {
             target.delete(table, key, current);
             return;
+        }
+        byte[] newKey = removal.newRow == null ? null : mapping.keyOf(removal.newRow);
+        if (newKey != null && removal.action() == ReferentialAction.CASCADE) {
+            long id = mapping.key().id();
+            followed.put(id, put(followed.get(id), table, referenceId(mapping, newKey, key), removal.rowId));
         }
         List<Integer> columns = mapping.key().columns();
         @Nullable Object[] references = newReferences(mapping, removal);

@@ -90,36 +90,13 @@ record RowLookup(
         forEachExcept(statement, version, writeSet, visitor);
     }
 
-    /**
-     * Returns the first match, ignoring the current statement's changes, or null.
-     *
-     * @param entriesAtStart the index entries of the write set at the start of the statement
-     * @param except the key of a row to skip, or null
-     */
-    @Nullable
-    FoundRow firstAtStart(
-            RunningStatement statement, DatabaseVersion tip, WriteSetIndexes entriesAtStart, byte @Nullable [] except) {
-        List<FoundRow> found = new ArrayList<>(1);
-        Predicate<FoundRow> visitor = row -> Arrays.equals(row.key(), except) || !found.add(row);
-        forEachInWriteSet(statement.writeSetAtStart(), entriesAtStart, visitor);
-        if (found.isEmpty()) {
-            forEachExcept(statement, tip, statement.writeSetAtStart(), visitor);
-        }
-        return found.isEmpty() ? null : found.get(0);
-    }
-
+    /** Visits the matches in the write set until the visitor returns false. */
     private void forEachOwn(RunningStatement statement, Predicate<FoundRow> visitor) {
-        forEachInWriteSet(
-                statement.changes().writeSet(), statement.transaction().writeSetIndexes(), visitor);
-    }
-
-    /** Visits the matches in a write set until the visitor returns false. */
-    private void forEachInWriteSet(WriteSet writeSet, WriteSetIndexes entries, Predicate<FoundRow> visitor) {
-        SortedStore changed = writeSet.changesOf(table.id());
+        SortedStore changed = statement.changes().writeSet().changesOf(table.id());
         if (changed.isEmpty()) {
             return;
         }
-        scan(index == null ? changed : entries.entries(index, changed), changed, SortedStore.empty(), visitor);
+        scan(index == null ? changed : statement.transaction().writeSetIndexes().entries(index, changed), changed, SortedStore.empty(), visitor);
     }
 
     private void forEachExcept(

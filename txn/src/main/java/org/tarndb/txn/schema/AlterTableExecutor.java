@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -147,9 +148,9 @@ final class AlterTableExecutor {
         if (changed.using() == null && before.equals(column)) {
             return;
         }
-        // A CHECK constraint may evaluate differently if the type kind changes, which forces a rewrite.
+        // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
         boolean checksHold = table.checks().isEmpty()
-                || before.type().kind() == column.type().kind();
+                || (before.type().kind() == column.type().kind() && Collation.of(before.type()) == Collation.of(column.type()));
         if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
             schema.changeTable(
                     table.id(),

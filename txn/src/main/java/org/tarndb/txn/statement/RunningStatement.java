@@ -76,11 +76,6 @@ public final class RunningStatement {
         return transaction.changes();
     }
 
-    /** Returns the write set without this statement's changes. */
-    public WriteSet writeSetAtStart() {
-        return changesAtStart.writeSet();
-    }
-
     /** Returns the newest catalog without this statement's changes, or null if no commit has changed it since the read version. */
     public @Nullable Catalog concurrentCatalog() {
         Catalog newest = tip().catalog();

@@ -12,6 +12,7 @@ public sealed interface Expression extends Node
                 BinaryExpression,
                 CaseExpression,
                 Cast,
+                Collate,
                 ColumnReference,
                 Comparison,
                 DefaultValue,

@@ -18,6 +18,8 @@ public interface ExpressionVisitor<R extends @Nullable Object> {
 
     R visitCast(Cast node);
 
+    R visitCollate(Collate node);
+
     R visitColumnReference(ColumnReference node);
 
     R visitComparison(Comparison node);

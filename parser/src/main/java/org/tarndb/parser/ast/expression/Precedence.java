@@ -60,6 +60,9 @@ public final class Precedence {
                 || expression instanceof Like) {
             return RANGE;
         }
+        if (expression instanceof Collate) {
+            return COLLATE;
+        }
         return expression instanceof Not ? NOT : PRIMARY;
     }
 }

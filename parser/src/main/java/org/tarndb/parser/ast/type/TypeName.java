@@ -15,16 +15,22 @@ import org.tarndb.parser.ast.QualifiedName;
  * @param modifiers the length, or the precision and scale
  * @param interval the fields of an INTERVAL type, or null
  * @param array whether the type is an array of the named type
+ * @param ascii whether a column of this type is declared with {@code COLLATE "C"} or an equivalent
  */
 public record TypeName(
         QualifiedName name,
         List<Integer> modifiers,
         @Nullable IntervalQualifier interval,
         boolean array,
+        boolean ascii,
         Position position)
         implements Node {
     public TypeName {
         modifiers = List.copyOf(modifiers);
+    }
+
+    public TypeName(QualifiedName name, List<Integer> modifiers, @Nullable IntervalQualifier interval, boolean array, Position position) {
+        this(name, modifiers, interval, array, false, position);
     }
 
     /** Creates the name of a built-in type without modifiers. */

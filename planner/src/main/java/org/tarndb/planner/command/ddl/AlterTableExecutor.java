@@ -379,7 +379,7 @@ final class AlterTableExecutor {
         for (TableConstraint constraint : constraints) {
             if (constraint instanceof TableConstraint.PrimaryKey key) {
                 alter(new TableAlteration.ChangePrimaryKey(
-                        specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key)));
+                        specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key.name())));
             }
         }
         for (TableConstraint constraint : constraints) {

@@ -47,8 +47,8 @@ final class ConstraintSpecs {
                 .forEach(names::reserve);
     }
 
-    String primaryKeyName(TableConstraint.@Nullable PrimaryKey node) {
-        return name(node == null ? null : node.name(), List.of(), "pkey");
+    String primaryKeyName(@Nullable Identifier explicit) {
+        return name(explicit, List.of(), "pkey");
     }
 
     private String name(@Nullable Identifier explicit, List<String> columns, String suffix) {

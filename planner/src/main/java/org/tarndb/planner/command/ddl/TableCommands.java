@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -71,13 +72,14 @@ public final class TableCommands {
         }
         ConstraintSpecs specs = new ConstraintSpecs(row, ddl.catalog());
         specs.reserveNames(constraints);
+        List<TableConstraint.Unique> keys = distinctKeys(constraints, key);
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(
                         name,
                         columns,
                         key == null ? List.of() : specs.ordinals(key.columns(), "primary key"),
-                        specs.primaryKeyName(key),
-                        uniqueConstraints(constraints, key).stream()
+                        specs.primaryKeyName(key == null ? null : keys.get(0).name()),
+                        keys.stream().skip(key == null ? 0 : 1)
                                 .map(specs::unique)
                                 .toList(),
                         ofType(TableConstraint.Check.class, constraints).stream()
@@ -112,18 +114,21 @@ public final class TableCommands {
         return keys.isEmpty() ? null : keys.get(0);
     }
 
-    /** Returns the unique constraints, except for unnamed ones that repeat an earlier key. */
-    private static List<TableConstraint.Unique> uniqueConstraints(
+    /** Returns the distinct unique keys, starting with the primary key. An unnamed key takes the name of a repetition. */
+    private static List<TableConstraint.Unique> distinctKeys(
             List<TableConstraint> constraints, TableConstraint.@Nullable PrimaryKey key) {
-        Set<List<String>> seen = new HashSet<>();
+        List<TableConstraint.Unique> keys = new ArrayList<>(ofType(TableConstraint.Unique.class, constraints));
         if (key != null) {
-            seen.add(ConstraintSpecs.texts(key.columns()));
+            keys.add(0, new TableConstraint.Unique(key.name(), key.columns(), true, key.position()));
         }
-        return ofType(TableConstraint.Unique.class, constraints).stream()
-                .filter(unique -> !unique.nullsDistinct()
-                        || seen.add(ConstraintSpecs.texts(unique.columns()))
-                        || unique.name() != null)
-                .toList();
+        Map<List<?>, TableConstraint.Unique> distinct = new LinkedHashMap<>();
+        for (TableConstraint.Unique unique : keys) {
+            distinct.merge(
+                    List.of(ConstraintSpecs.texts(unique.columns()), unique.nullsDistinct()),
+                    unique,
+                    (first, next) -> first.name() == null ? next : first);
+        }
+        return List.copyOf(distinct.values());
     }
 
     private static void requireColumnNames(List<Identifier> names) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
+import org.tarndb.storage.type.Collation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,7 +95,7 @@ public final class DdlGenerator {
     }
 
     private String column(TableDef table, ColumnDef column) {
-        String definition = quote(column.name()) + " " + type(column.type()) + (column.nullable() ? "" : " NOT NULL");
+        String definition = quote(column.name()) + " " + type(column.type()) + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "") + (column.nullable() ? "" : " NOT NULL");
         String source = valueSource(column);
         if (source == null) {
             return definition;

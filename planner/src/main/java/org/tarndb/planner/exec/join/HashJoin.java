@@ -79,6 +79,6 @@ public record HashJoin(
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return JoinOperator.open(JoinSpec.of(left, right, kind, keys, condition), ordered, left, right, context);
+        return JoinOperator.open(JoinSpec.of(left, right, kind, keys, condition), ordered, left, () -> right.open(context), context);
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.function.Supplier;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +27,17 @@ final class JoinOperator implements Operator {
     private boolean rightHasNull;
     private long leftRows;
 
-    private JoinOperator(JoinSpec join, boolean ordered, Operator left, Plan right, ExecutionContext context) {
+    private JoinOperator(JoinSpec join, boolean ordered, Operator left, Supplier<Operator> right, ExecutionContext context) {
         this.join = join;
         this.ordered = ordered;
         this.left = left;
         this.context = context;
         this.table = new JoinTable(join, context);
-        Operator rows = right.open(context);
+        Operator rows = right.get();
         this.right = new BatchCursor(join.kind() == JoinKind.NULL_AWARE_ANTI ? rows.map(this::detectNull) : rows);
     }
     /** Opens a join. If {@code ordered} is true, it restores the order of the left input after spilling. */
-    static Operator open(JoinSpec join, boolean ordered, Plan left, Plan right, ExecutionContext context) {
+    static Operator open(JoinSpec join, boolean ordered, Plan left, Supplier<Operator> right, ExecutionContext context) {
         Operator leftInput = left.open(context);
         try {
             return new JoinOperator(join, ordered, leftInput, right, context);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.subquery;
 
+import org.tarndb.storage.error.TarnException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -88,6 +89,8 @@ public record CteScan(SubPlan query) implements Plan {
         private @Nullable Operator source;
         /** Null until the query starts. */
         private @Nullable RowSpool rows;
+        /** The query's error, which every later reader also gets. */
+        private @Nullable TarnException failure;
 
         Spool(Plan query, ExecutionContext context) {
             this.query = query;
@@ -97,6 +100,9 @@ public record CteScan(SubPlan query) implements Plan {
 
         /** Opens the query unless that has been done. */
         RowSpool start() {
+            if (failure != null) {
+                throw failure;
+            }
             if (rows == null) {
                 source = query.open(context);
                 rows = new RowSpool(query.outputTypes(), context.memory(), READERS);
@@ -106,6 +112,15 @@ public record CteScan(SubPlan query) implements Plan {
 
         @Nullable
         Batch read(long from) {
+            try {
+                return fetch(from);
+            } catch (TarnException e) {
+                failure = e;
+                throw e;
+            }
+        }
+
+        private @Nullable Batch fetch(long from) {
             RowSpool stored = start();
             if (from == stored.size() && source != null) {
                 Batch batch = source.next();
@@ -126,6 +141,7 @@ public record CteScan(SubPlan query) implements Plan {
         }
 
         private void discard() {
+            failure = null;
             closeSource();
             if (rows != null) {
                 rows.close();

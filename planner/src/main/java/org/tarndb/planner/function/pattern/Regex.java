@@ -71,8 +71,8 @@ public final class Regex {
      *
      * @throws TarnException INVALID_REGULAR_EXPRESSION, or FEATURE_NOT_SUPPORTED for constructs such as back references
      */
-    public static Regex compile(String pattern, String flags) {
-        return new Regex(new RegexParser(pattern, flags));
+    public static Regex compile(String pattern, String flags, boolean ascii) {
+        return new Regex(new RegexParser(pattern, flags, ascii));
     }
 
     /** Adds a node to the automaton. Its groups are ignored unless {@code captures} is true. */

@@ -24,6 +24,9 @@ final class RegexParser {
     private static final String CONTROL_CHARACTERS = "\007\b\\\033\f\n\r\t\013";
 
     private final String pattern;
+    /** Whether only ASCII characters have a case or belong to a class. */
+    private final boolean ascii;
+
     private int index;
     private int depth;
     private int groupCount;
@@ -33,7 +36,8 @@ final class RegexParser {
     private boolean expanded;
     private boolean literal;
 
-    RegexParser(String pattern, String flags) {
+    RegexParser(String pattern, String flags, boolean ascii) {
+        this.ascii = ascii;
         checkSize(pattern.length());
         this.pattern = pattern;
         flags.chars().forEach(flag -> setOption((char) flag, ErrorCode.INVALID_PARAMETER_VALUE));
@@ -151,12 +155,12 @@ final class RegexParser {
         return accept("\\Y") ? (text, at) -> followsWord(text, at) == precedesWord(text, at) : null;
     }
 
-    private static boolean followsWord(String text, int position) {
-        return position > 0 && isWord(text.codePointBefore(position));
+    private boolean followsWord(String text, int position) {
+        return position > 0 && restrict(RegexParser::isWord).test(text.codePointBefore(position));
     }
 
-    private static boolean precedesWord(String text, int position) {
-        return position < text.length() && isWord(text.codePointAt(position));
+    private boolean precedesWord(String text, int position) {
+        return position < text.length() && restrict(RegexParser::isWord).test(text.codePointAt(position));
     }
 
     private RegexNode atom() {
@@ -271,11 +275,14 @@ final class RegexParser {
     }
 
     /** Returns whether {@code member} is in a range and has {@code c} as its upper or lower case. */
-    private static boolean hasCase(IntPredicate range, int member, int c) {
+    private boolean hasCase(IntPredicate range, int member, int c) {
         return range.test(member) && isCaseOf(member, c);
     }
 
-    private static boolean isCaseOf(int member, int c) {
+    private boolean isCaseOf(int member, int c) {
+        if (ascii && Math.max(member, c) >= 0x80) {
+            return c == member;
+        }
         return c == Character.toLowerCase(member) || c == Character.toUpperCase(member);
     }
 
@@ -288,7 +295,7 @@ final class RegexParser {
         while (!accept(":]")) {
             name.appendCodePoint(next());
         }
-        return switch (name.toString()) {
+        IntPredicate members = switch (name.toString()) {
             case "alpha" -> Character::isAlphabetic;
             case "alnum" -> c -> c != '_' && isWord(c);
             case "word" -> RegexParser::isWord;
@@ -305,6 +312,11 @@ final class RegexParser {
             case "xdigit" -> c -> c < 0x80 && Character.digit(c, 16) >= 0;
             default -> throw invalid("invalid character class");
         };
+        return name.toString().equals("cntrl") ? members : restrict(members);
+    }
+
+    private IntPredicate restrict(IntPredicate members) {
+        return ascii ? c -> c < 0x80 && members.test(c) : members;
     }
 
     private @Nullable IntPredicate shorthandClass() {
@@ -318,7 +330,7 @@ final class RegexParser {
             return null;
         }
         index++;
-        return Character.isUpperCase(next()) ? members.negate() : members;
+        return Character.isUpperCase(next()) ? restrict(members).negate() : restrict(members);
     }
 
     private static boolean isDigit(int c) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import java.util.function.BiConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -49,6 +50,7 @@ import org.tarndb.storage.type.TypeKind;
 public final class Decorrelator {
     private final Correlate correlate;
     private final int leftWidth;
+    private final BiConsumer<RelNode, RelNode> fallbacks;
 
     /** An uncorrelated relation and the correlated conditions removed from its filters. */
     private record PullResult(RelNode rel, List<Expr> conditions) {
@@ -57,20 +59,26 @@ public final class Decorrelator {
         }
     }
 
-    private Decorrelator(Correlate correlate) {
+    private Decorrelator(Correlate correlate, BiConsumer<RelNode, RelNode> fallbacks) {
+        this.fallbacks = fallbacks;
         this.correlate = correlate;
         this.leftWidth = Rels.width(correlate.getLeft());
     }
 
-    /** Returns an equivalent uncorrelated join, or null if the rewrite does not apply. */
-    public static @Nullable RelNode decorrelate(Correlate correlate) {
+    /**
+     * Returns an equivalent uncorrelated join, or null if the rewrite does not apply.
+     *
+     * @param fallbacks receives a join whose right input can fail for a group that no outer row uses, and a correlated
+     *     replacement for that input
+     */
+    public static @Nullable RelNode decorrelate(Correlate correlate, BiConsumer<RelNode, RelNode> fallbacks) {
         if (Rels.contains(
                 correlate.getRight(),
                 expr -> Exprs.isVolatile(expr)
                         || (expr instanceof Subquery subquery && subquery.body().hasHiddenInputs()))) {
             return null;
         }
-        Decorrelator decorrelator = new Decorrelator(correlate);
+        Decorrelator decorrelator = new Decorrelator(correlate, fallbacks);
         return correlate.getJoinType().projectsRight() && Rels.hasOneRow(correlate.getRight())
                 ? decorrelator.joinAggregate(correlate.getRight())
                 : decorrelator.joinFiltered();
@@ -162,16 +170,18 @@ public final class Decorrelator {
                 || calls.stream().anyMatch(call -> !call.order().isEmpty())) {
             return null;
         }
-        // The join also computes groups that no outer row uses, so these must not raise errors.
-        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.contains(input.rel, Decorrelator::canFail)) {
-            return null;
-        }
         ImmutableBitSet keys = input.conditionColumns();
         RelNode join = Rels.join(
                 correlate.getLeft(),
                 Rels.aggregate(input.rel, keys, calls),
                 overJoin(Logical.and(input.conditions), keys::indexOf),
                 JoinRelType.LEFT);
+        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.contains(input.rel, Decorrelator::canFail)) {
+            List<Expr> group = new ArrayList<>();
+            keys.forEach(key -> group.add(Literal.ofNull(Rels.types(input.rel).get(key))));
+            group.addAll(Rels.columns(aggregate));
+            fallbacks.accept(join, Rels.project(aggregate, group));
+        }
         List<Expr> values = Rels.columns(correlate.getLeft());
         for (AggregateCall call : calls) {
             Expr value = new ColumnRef(values.size() + keys.cardinality(), call.type(), true);

@@ -1,0 +1,82 @@
+-- The collation "C" restricts case conversion and character classes to ASCII.
+CREATE TABLE t (c text COLLATE "C", v varchar(9) COLLATE "POSIX", p char(7) COLLATE ucs_basic, a text[] COLLATE "C",
+    d text COLLATE "default", n name);
+INSERT INTO t VALUES ('Éa éBc', 'Éa éBc', 'Éa éBc', '{Éa}', 'Éa éBc', 'Éa éBc');
+--> COUNT 1
+CREATE VIEW w AS SELECT trim(c) AS c, d COLLATE "C" AS d, lower(c COLLATE "default") AS l FROM t;
+CREATE TABLE copied AS SELECT c || 'É' AS c FROM t;
+--> COUNT 1
+-- @reopen
+SELECT lower(c), upper(v), initcap(p), casefold(c), lower(a[1]), lower(d), lower(n) FROM t;
+--> Éa ébc|ÉA éBC|ÉA éBc|Éa ébc|Éa|éa ébc|Éa ébc
+SELECT lower(c), lower(d), l FROM w;
+--> Éa ébc|Éa ébc|éa ébc
+SELECT lower(c) FROM copied;
+--> Éa ébcÉ
+SELECT lower(d || c), lower(coalesce(d, c)), lower(c::varchar(3)), lower(CASE WHEN true THEN d ELSE v END) FROM t;
+--> Éa ébcÉa ébc|Éa ébc|'Éa '|Éa ébc
+SELECT lower(min(c)), lower(string_agg(v, '')), lower((SELECT c FROM t)), lower((array_agg(c))[1]) FROM t;
+--> Éa ébc|Éa ébc|Éa ébc|Éa ébc
+SELECT lower(x) FROM (SELECT d FROM t UNION ALL SELECT c FROM t) s (x);
+--> Éa ébc
+--> Éa ébc
+SELECT lower(x) FROM t, unnest(a) x;
+--> Éa
+SELECT lower(lag(c, 0) OVER ()), lower(greatest(d, c)), lower(nullif(d, c || 'x')), lower(concat(d, c)) FROM t;
+--> Éa ébc|Éa ébc|Éa ébc|Éa ébcÉa ébc
+SELECT lower(d COLLATE "C"), lower(c COLLATE "default"), lower(c || 'É' COLLATE pg_c_utf8), lower('É' COLLATE "C") FROM t;
+--> Éa ébc|éa ébc|éa ébcé|É
+SELECT c ILIKE 'éa%', c ILIKE 'ÉA%', d ILIKE 'éa%', 'éa ébc' ILIKE c, p ILIKE 'éa%', c ILIKE ANY ('{éa%}') FROM t;
+--> false|true|true|false|false|false
+SELECT c ~* '^é', c ~* '^ÉA', c ~ '^\w', c ~ '^\W', c ~ '^[[:upper:]]', c ~* '^[à-ÿ]', c ~ '^\w' COLLATE "default" FROM t;
+--> false|true|false|true|false|false|true
+SELECT regexp_replace(c, '\m', '|', 'g'), regexp_split_to_array(c, '\W+'), c SIMILAR TO '[[:alpha:]]%' FROM t;
+--> É|a é|Bc|{"",a,Bc}|false
+SELECT d ~ '^\w' COLLATE "C", d COLLATE "C" = c, c IN (d, 'x'), a = '{Éa}', a = ARRAY[d], c LIKE 'É%' FROM t;
+--> false|true|true|true|false|true
+SELECT DISTINCT d COLLATE "C" FROM t ORDER BY d COLLATE "C";
+--> Éa éBc
+SELECT d COLLATE "C", count(*) FROM t GROUP BY d COLLATE "C" ORDER BY d COLLATE "C";
+--> Éa éBc|1
+WITH RECURSIVE r (x) AS (SELECT c FROM t UNION ALL SELECT x || 'É' FROM r WHERE length(x) < 7) SELECT lower(x) FROM r;
+--> Éa ébc
+--> Éa ébcÉ
+SELECT attname, collname FROM pg_attribute JOIN pg_collation o ON o.oid = attcollation
+WHERE attrelid = 't'::regclass AND attname IN ('c', 'd');
+--> c|C
+--> d|default
+SELECT 1 COLLATE "C";
+--> ERROR 42804
+CREATE TABLE bad (i int COLLATE "C");
+--> ERROR 42804
+
+-- Indexes and constraints follow a change of the collation.
+CREATE TABLE u (c text COLLATE "C" PRIMARY KEY);
+CREATE TABLE child (c text REFERENCES u);
+CREATE UNIQUE INDEX ON u (lower(c));
+CREATE INDEX ON child (c COLLATE "C");
+INSERT INTO u VALUES ('É'), ('é');
+--> COUNT 2
+INSERT INTO child VALUES ('É');
+--> COUNT 1
+ALTER TABLE u ALTER c TYPE text;
+--> ERROR 23505
+DELETE FROM u WHERE c = 'é';
+--> COUNT 1
+ALTER TABLE u ALTER c TYPE text;
+SELECT c FROM u WHERE lower(c) = 'é';
+--> É
+ALTER TABLE u ADD CHECK (lower(c) <> c);
+ALTER TABLE u ALTER c TYPE text COLLATE "C";
+--> ERROR 23514
+CREATE TABLE checked (c text CHECK (lower(c) <> c));
+INSERT INTO checked VALUES ('É');
+--> COUNT 1
+ALTER TABLE checked ALTER c TYPE text COLLATE "C";
+--> ERROR 23514
+CREATE TABLE indexed (id int, c varchar(5));
+CREATE UNIQUE INDEX ON indexed (id) WHERE lower(c) = 'É';
+INSERT INTO indexed VALUES (1, 'É'), (1, 'É');
+--> COUNT 2
+ALTER TABLE indexed ALTER c TYPE varchar(9) COLLATE "C";
+--> ERROR 23505

@@ -1,0 +1,21 @@
+package org.tarndb.parser.ast.expression;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
+
+/**
+ * {@code operand COLLATE collation}. All supported collations sort by code point.
+ *
+ * @param ascii whether case conversion and character classes cover only ASCII, as in the collation "C"
+ */
+public record Collate(Expression operand, boolean ascii, Position position) implements Expression {
+    /** Removes the COLLATE clauses from an expression that is only compared or sorted. */
+    public static Expression strip(Expression node) {
+        return node instanceof Collate collate ? strip(collate.operand) : node;
+    }
+
+    @Override
+    public <R extends @Nullable Object> R accept(ExpressionVisitor<R> visitor) {
+        return visitor.visitCollate(this);
+    }
+}
