@@ -88,12 +88,13 @@ SELECT CURRENT_TIME::text;
 --> ERROR 0A000
 SELECT 65::"char";
 --> ERROR 0A000
-SELECT upper('é' COLLATE "C");
+SET TIME ZONE 'Europe/Minsk';
+SELECT to_char(timestamptz '2024-01-01', 'TZ');
 --> ERROR 0A000
-SELECT 'É' ILIKE 'é' COLLATE "C";
+SET TIME ZONE 'America/New_York';
+SELECT to_char(timestamptz '1944-01-01', 'TZ');
 --> ERROR 0A000
-SELECT 'É' COLLATE "POSIX" ~* 'é';
---> ERROR 0A000
+SET TIME ZONE 'UTC';
 SELECT upper('é') COLLATE "C";
 --> É
 SELECT ARRAY[x, y] FROM (SELECT 1 AS a) x, (SELECT 2 AS b) y;

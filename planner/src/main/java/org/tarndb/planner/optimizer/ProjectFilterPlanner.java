@@ -1,5 +1,7 @@
 package org.tarndb.planner.optimizer;
 
+import org.tarndb.storage.type.Collation;
+import org.tarndb.planner.expr.CastExpr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -227,7 +229,12 @@ final class ProjectFilterPlanner {
         TableTerms terms = planner.scans().terms(table);
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
-            int term = terms.term(Rexes.toExpr(project.getProjects().get(key.column())));
+            Expr value = Rexes.toExpr(project.getProjects().get(key.column()));
+            if (value instanceof CastExpr cast
+                    && Collation.of(cast.type()).applyTo(cast.operand().type()).equals(cast.type())) {
+                value = cast.operand(); // COLLATE does not change the order.
+            }
+            int term = terms.term(value);
             if (term == TableTerms.NONE) {
                 return List.of();
             }

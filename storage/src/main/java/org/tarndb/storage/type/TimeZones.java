@@ -49,10 +49,10 @@ public final class TimeZones {
 
     /** The zones that Java names differently from the tz database. */
     private static final Pattern MISNAMED_ZONES = Pattern.compile(
-            ".*/(Adak|Aleutian|Atka|Casablanca|Casey|El_Aaiun|Johnston|Minsk|Pitcairn|Troll|Windhoek)|MET|SystemV/.*");
+            ".*/(Adak|Aleutian|Atka|Casablanca|El_Aaiun|Johnston|Minsk|Pitcairn|Windhoek)|MET|(Antarctica|SystemV)/.*");
 
     /** The zones that were renamed between 1970 and 2000 without a change of their offset. */
-    private static final Pattern RENAMED_ZONES = Pattern.compile(".*/(Gaza|Guam|Hebron|Juba|Khartoum|Saipan)");
+    private static final Pattern RENAMED_ZONES = Pattern.compile(".*(Gaza|Guam|Hebron|Hong_Kong|Hongkong|Juba|Karachi|Khartoum|Saipan|Yakutat)");
 
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
     private static final Map<String, String> REGIONS = regions();
