@@ -102,3 +102,16 @@ UPDATE r SET id = id + 10, parent = parent + 10;
 --> COUNT 5
 DELETE FROM r;
 --> COUNT 5
+
+-- Foreign keys on the same column take turns for each row.
+CREATE TABLE twice (id int PRIMARY KEY, x int DEFAULT 1 REFERENCES twice ON UPDATE CASCADE REFERENCES twice ON UPDATE SET DEFAULT);
+INSERT INTO twice VALUES (1, 4), (2, 2), (3, 1), (4, 4), (5, 5);
+--> COUNT 5
+UPDATE twice SET id = id - 1, x = x - 1;
+--> COUNT 5
+SELECT * FROM twice;
+--> 0|2
+--> 1|0
+--> 2|0
+--> 3|2
+--> 4|3

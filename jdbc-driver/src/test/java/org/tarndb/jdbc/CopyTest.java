@@ -179,6 +179,8 @@ class CopyTest {
         assertTrue(Sql.assertState("22021", () -> statement.execute("COPY t FROM '" + file + "' CSV"))
                 .toString()
                 .contains("line 2, column s"));
+        Sql.assertState("22021", () -> load("COPY t FROM STDIN CSV", "1,a\0b\n"));
+        Sql.assertState("22021", () -> load("COPY t FROM STDIN", "1\ta\\000b\n"));
     }
 
     private void assertFails(String state, String sql) {

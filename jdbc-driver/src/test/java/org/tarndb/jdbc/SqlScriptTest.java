@@ -122,7 +122,8 @@ public class SqlScriptTest {
     private static String createPostgresDatabase(String name) throws SQLException {
         try (Connection connection = DriverManager.getConnection(PostgresServer.url());
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE DATABASE \"" + name + "\" TEMPLATE template0 LOCALE_PROVIDER builtin BUILTIN_LOCALE 'C.UTF-8'");
+            statement.execute("CREATE DATABASE \"" + name
+                    + "\" TEMPLATE template0 LOCALE_PROVIDER builtin BUILTIN_LOCALE 'C.UTF-8'");
         }
         return PostgresServer.url().replace("/postgres?", "/" + name + "?");
     }

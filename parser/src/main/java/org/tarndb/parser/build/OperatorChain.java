@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +14,7 @@ import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.Comparison.ComparisonOperator;
 import org.tarndb.parser.ast.expression.Expression;
@@ -41,7 +41,6 @@ import org.tarndb.parser.grammar.TarnParser.CastOperationContext;
 import org.tarndb.parser.grammar.TarnParser.CollateClauseContext;
 import org.tarndb.parser.grammar.TarnParser.DistinctTestContext;
 import org.tarndb.parser.grammar.TarnParser.EscapeClauseContext;
-import org.tarndb.parser.grammar.TarnParser.FunctionCallContext;
 import org.tarndb.parser.grammar.TarnParser.InTestContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperationContext;
 import org.tarndb.parser.grammar.TarnParser.InfixOperatorContext;

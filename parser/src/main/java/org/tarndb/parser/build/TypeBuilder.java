@@ -177,11 +177,11 @@ final class TypeBuilder {
 
     /** Returns whether a collation has ASCII rules for case. Rejects a collation that would change the sort order. */
     boolean isAscii(CollationContext context) {
-        String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName())).toString();
+        String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
+                .toString();
         if (!COLLATIONS.contains(name)) {
             throw source.unsupported(context, "collation \"" + name + "\"");
         }
         return !name.equals("default") && !name.equals("pg_c_utf8");
     }
-
 }

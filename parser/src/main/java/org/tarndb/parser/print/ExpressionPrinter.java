@@ -1,6 +1,5 @@
 package org.tarndb.parser.print;
 
-import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.CaseExpression.WhenClause;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -214,7 +214,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitCollate(Collate node) {
-        return out.expression(node.operand(), Precedence.COLLATE).add(node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
+        return out.expression(node.operand(), Precedence.COLLATE)
+                .add(node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
     }
 
     @Override

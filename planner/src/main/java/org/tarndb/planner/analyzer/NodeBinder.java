@@ -2,8 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.type.Collation;
-import org.tarndb.parser.ast.expression.Collate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +16,7 @@ import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -63,6 +62,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -187,7 +187,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitCollate(Collate node) {
         Expr operand = binder.bind(node.operand());
-        return coercer.coerce(operand, TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT));
+        return coercer.coerce(
+                operand, TypeNames.collate(operand.type(), node.ascii() ? Collation.C : Collation.EXPLICIT_DEFAULT));
     }
 
     @Override

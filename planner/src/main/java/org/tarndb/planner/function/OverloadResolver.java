@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.Collation;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import org.tarndb.planner.function.DeclaredType.Concrete;
 import org.tarndb.planner.function.DeclaredType.Pseudo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -180,7 +180,8 @@ final class OverloadResolver {
         List<ResolvedCall.Column> columns = new ArrayList<>();
         for (Signature.Parameter result : signature.results()) {
             columns.add(new ResolvedCall.Column(
-                    Objects.requireNonNullElse(result.name(), name), Collation.of(types).passTo(instantiate(result.type(), signature))));
+                    Objects.requireNonNullElse(result.name(), name),
+                    Collation.of(types).passTo(instantiate(result.type(), signature))));
         }
         List<ResolvedCall.Default> defaults = new ArrayList<>();
         for (int i = types.size(); i < signature.parameters().size(); i++) {

@@ -50,7 +50,11 @@ final class PatternFunctions implements FunctionLibrary {
 
     private static void operators(Declarations d) {
         operator(d, "~~", "`LIKE`.", a -> like(a.text(0), a.text(1), a));
-        operator(d, "~~*", "`ILIKE`.", a -> like(TextFunctions.lower(a.text(0), a), TextFunctions.lower(a.text(1), a), a));
+        operator(
+                d,
+                "~~*",
+                "`ILIKE`.",
+                a -> like(TextFunctions.lower(a.text(0), a), TextFunctions.lower(a.text(1), a), a));
         operator(d, "~", "Tests for a regular expression match.", a -> occurs(a, ""));
         operator(d, "~*", "Tests for a regular expression match, ignoring case.", a -> occurs(a, "i"));
         d.scalar(

@@ -126,7 +126,10 @@ final class TextFunctions implements FunctionLibrary {
     }
 
     private static void transformation(Declarations d) {
-        d.scalar("upper ucase(text) -> text", "Converts to upper case.", a -> mapCase(a.text(0), Character::toUpperCase, a));
+        d.scalar(
+                "upper ucase(text) -> text",
+                "Converts to upper case.",
+                a -> mapCase(a.text(0), Character::toUpperCase, a));
         d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0), a));
         d.scalar(
                 "casefold(text) -> text",

@@ -1,6 +1,5 @@
 package org.tarndb.planner.optimizer;
 
-import org.tarndb.planner.exec.join.GroupJoin;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.calcite.operator.Rexes;
 import org.tarndb.planner.calcite.schema.CatalogTable;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.join.GroupJoin;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
@@ -99,8 +99,10 @@ final class JoinPlanner {
         List<HashJoin.Key> keys = request.condition.keys();
         Candidate plain = keys.isEmpty() ? nestedLoop(request) : hash(request, false, JoinKind.LEFT);
         List<Plan> inputs = plain.plan().inputs();
-        HashJoin join = HashJoin.of(inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows);
-        return new Candidate(new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable), plain.cost(), plain.ordered());
+        HashJoin join =
+                HashJoin.of(inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows);
+        return new Candidate(
+                new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable), plain.cost(), plain.ordered());
     }
 
     /** Rewrites a semi join as an inner join with the distinct right keys, which can then search the left table. */
@@ -288,7 +290,11 @@ final class JoinPlanner {
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {
         List<Candidate> candidates = new ArrayList<>();
         candidates.add(asCorrelate(correlate, required));
-        RelNode join = Decorrelator.decorrelate(correlate, (groups, perRow) -> fallbacks.put(groups, new Fallback(perRow, correlate.getCorrelationId().getId())));
+        RelNode join = Decorrelator.decorrelate(
+                correlate,
+                (groups, perRow) -> fallbacks.put(
+                        groups,
+                        new Fallback(perRow, correlate.getCorrelationId().getId())));
         if (join != null) {
             candidates.add(planner.plan(join, required));
         }

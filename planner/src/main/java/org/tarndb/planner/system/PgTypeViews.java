@@ -2,7 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import org.tarndb.storage.type.Collation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -16,6 +15,7 @@ import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.PgFunctions;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

@@ -90,7 +90,9 @@ final class ViewBuilder<T> {
 
     private static Column parse(String declaration) {
         String[] words = declaration.split(" ", 2);
-        SqlType type = words[1].equals("int2vector") ? SqlType.INT2VECTOR : Objects.requireNonNull(BuiltinTypes.parse(words[1]));
+        SqlType type = words[1].equals("int2vector")
+                ? SqlType.INT2VECTOR
+                : Objects.requireNonNull(BuiltinTypes.parse(words[1]));
         return new Column(words[0], words[1].matches("int2vector|name|oid") ? type : type.unconstrained());
     }
 

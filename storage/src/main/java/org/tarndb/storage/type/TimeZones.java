@@ -52,7 +52,8 @@ public final class TimeZones {
             ".*/(Adak|Aleutian|Atka|Casablanca|El_Aaiun|Johnston|Minsk|Pitcairn|Windhoek)|MET|(Antarctica|SystemV)/.*");
 
     /** The zones that were renamed between 1970 and 2000 without a change of their offset. */
-    private static final Pattern RENAMED_ZONES = Pattern.compile(".*(Gaza|Guam|Hebron|Hong_Kong|Hongkong|Juba|Karachi|Khartoum|Saipan|Yakutat)");
+    private static final Pattern RENAMED_ZONES =
+            Pattern.compile(".*(Gaza|Guam|Hebron|Hong_Kong|Hongkong|Juba|Karachi|Khartoum|Saipan|Yakutat)");
 
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
     private static final Map<String, String> REGIONS = regions();
@@ -155,12 +156,15 @@ public final class TimeZones {
         List<ZoneOffsetTransition> transitions = rules.getTransitions();
         String id = time.getZone().getId();
         boolean misnamed = MISNAMED_ZONES.matcher(id).matches();
-        if (!misnamed && !transitions.isEmpty()
+        if (!misnamed
+                && !transitions.isEmpty()
                 && time.toInstant().isBefore(transitions.get(0).getInstant())) {
             return "LMT";
         }
         int firstYear = RENAMED_ZONES.matcher(id).matches() ? 2001 : 1970;
-        if (misnamed || (!transitions.isEmpty() && time.getYear() < firstYear) || !rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
+        if (misnamed
+                || (!transitions.isEmpty() && time.getYear() < firstYear)
+                || !rules.getStandardOffset(time.toInstant()).equals(rules.getStandardOffset(Instant.MAX))) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "the abbreviation of time zone " + id + " at this time is not supported")

@@ -167,7 +167,7 @@ public final class ForeignKeyEnforcer {
         });
     }
 
-    /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
+    /** Runs one round of actions, which may queue more. Returns false if none were pending. */
     public boolean runActions() {
         return actions.runRound();
     }

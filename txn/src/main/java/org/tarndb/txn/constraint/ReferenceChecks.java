@@ -16,7 +16,6 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
@@ -165,5 +164,4 @@ final class ReferenceChecks {
         TableVersion table = statement.confirmed().table(rows.table().id());
         return table != null && sameVersion(table.rows().get(found.key()), found.row());
     }
-
 }

@@ -1,16 +1,14 @@
 package org.tarndb.txn.constraint;
 
 import java.nio.ByteBuffer;
-import org.tarndb.storage.store.StoreEditor;
-import org.tarndb.storage.store.SortedStore;
-import java.util.Objects;
-import java.util.HashMap;
 import java.time.ZoneOffset;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -19,6 +17,8 @@ import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockMode;
@@ -27,9 +27,9 @@ import org.tarndb.txn.statement.RunningStatement;
 /**
  * The RESTRICT, CASCADE, SET NULL and SET DEFAULT actions of one statement.
  *
- * <p>Actions run after the statement's own changes, in rounds of one foreign key each. A row whose primary key changes
- * is absent until the round ends, which lets rows swap keys but means that no other foreign key may search for it. Each
- * round can queue further rounds, so long chains need no recursion.
+ * <p>Actions run after the statement's own changes, in rounds of one list of referencing columns each. A row whose
+ * primary key changes is absent until the round ends, which lets rows swap keys but means that no foreign key on other
+ * columns may search for it. Each round can queue further rounds, so long chains need no recursion.
  *
  * <p>As in PostgreSQL, an action affects the rows that reference the removed key when it runs. The exception is a row
  * that has followed another referenced row to that key: if keys change from 1 to 2 and from 2 to 3, a row updated from
@@ -60,8 +60,8 @@ final class ReferentialActions {
     private final Map<Long, StoreEditor> originalKeys = new HashMap<>();
     /** For each foreign key, maps a cascaded reference and its row's original key to the referenced row's ID. */
     private final Map<Long, StoreEditor> followed = new HashMap<>();
-    /** The removals by foreign key ID. */
-    private final Map<Long, SpillQueue<ForeignKeyMapping>> pending = new LinkedHashMap<>();
+    /** The removals by referencing table and columns. Keys on the same columns take turns, as in PostgreSQL. */
+    private final Map<List<?>, SpillQueue<ForeignKeyMapping>> pending = new LinkedHashMap<>();
 
     ReferentialActions(RunningStatement statement, ForeignKeyEnforcer.ActionTarget target, ReferenceChecks checks) {
         this.statement = statement;
@@ -85,11 +85,15 @@ final class ReferentialActions {
     }
 
     void add(KeyRemoval removal) {
-        pending.computeIfAbsent(removal.mapping.key().id(), id -> statement.newQueue())
+        pending.computeIfAbsent(
+                        List.of(
+                                removal.mapping.referencing().id(),
+                                removal.mapping.key().columns()),
+                        id -> statement.newQueue())
                 .add(removal.mapping, removal.key, removal.rowId, removal.newRow);
     }
 
-    /** Runs the pending actions of one foreign key. Returns false if none were pending. */
+    /** Runs one round of actions. Returns false if none were pending. */
     boolean runRound() {
         if (pending.isEmpty()) {
             return false;
@@ -145,7 +149,10 @@ final class ReferentialActions {
 
     private byte[] referenceId(ForeignKeyMapping mapping, byte[] referencedKey, byte[] rowKey) {
         byte[] rowId = originalKey(mapping.referencing(), rowKey);
-        return ByteBuffer.allocate(referencedKey.length + rowId.length).put(referencedKey).put(rowId).array();
+        return ByteBuffer.allocate(referencedKey.length + rowId.length)
+                .put(referencedKey)
+                .put(rowId)
+                .array();
     }
 
     private void applyAction(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

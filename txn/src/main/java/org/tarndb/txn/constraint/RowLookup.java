@@ -1,7 +1,6 @@
 package org.tarndb.txn.constraint;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,7 +16,6 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
-import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * A lookup of rows by prefixes of their primary key or of an index key.
@@ -96,7 +94,13 @@ record RowLookup(
         if (changed.isEmpty()) {
             return;
         }
-        scan(index == null ? changed : statement.transaction().writeSetIndexes().entries(index, changed), changed, SortedStore.empty(), visitor);
+        scan(
+                index == null
+                        ? changed
+                        : statement.transaction().writeSetIndexes().entries(index, changed),
+                changed,
+                SortedStore.empty(),
+                visitor);
     }
 
     private void forEachExcept(

@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.type.Collation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -150,7 +150,8 @@ final class AlterTableExecutor {
         }
         // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
         boolean checksHold = table.checks().isEmpty()
-                || (before.type().kind() == column.type().kind() && Collation.of(before.type()) == Collation.of(column.type()));
+                || (before.type().kind() == column.type().kind()
+                        && Collation.of(before.type()) == Collation.of(column.type()));
         if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
             schema.changeTable(
                     table.id(),

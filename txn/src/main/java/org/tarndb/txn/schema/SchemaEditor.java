@@ -1,6 +1,5 @@
 package org.tarndb.txn.schema;
 
-import org.tarndb.storage.version.SequencePosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,6 +39,7 @@ import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;

@@ -74,8 +74,8 @@ class LockTableModelTest {
             for (int i = 1; i <= owners; i++) {
                 sessions.add(new Session(new TestOwner(i), scheduler.actor("T" + i)));
             }
-            List<LockKey> all = List.of(
-                    LockKey.advisory("1"), LockKey.name(1, "a"), LockKey.uniqueKey(1, new byte[] {1}));
+            List<LockKey> all =
+                    List.of(LockKey.advisory("1"), LockKey.name(1, "a"), LockKey.uniqueKey(1, new byte[] {1}));
             this.keys = all.subList(0, 1 + random.nextInt(3));
         }
 

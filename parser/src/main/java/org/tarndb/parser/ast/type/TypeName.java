@@ -29,7 +29,12 @@ public record TypeName(
         modifiers = List.copyOf(modifiers);
     }
 
-    public TypeName(QualifiedName name, List<Integer> modifiers, @Nullable IntervalQualifier interval, boolean array, Position position) {
+    public TypeName(
+            QualifiedName name,
+            List<Integer> modifiers,
+            @Nullable IntervalQualifier interval,
+            boolean array,
+            Position position) {
         this(name, modifiers, interval, array, false, position);
     }
 

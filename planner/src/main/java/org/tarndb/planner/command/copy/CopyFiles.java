@@ -30,7 +30,9 @@ final class CopyFiles {
 
     /** Rejects a field that contains bytes that {@link #open} could not decode. */
     static void requireDecoded(String field, Charset encoding) {
-        if (field.indexOf(0) >= 0 || (field.indexOf(CopyFormat.MALFORMED) >= 0 && field.codePoints().anyMatch(c -> c == CopyFormat.MALFORMED))) {
+        if (field.indexOf(0) >= 0
+                || (field.indexOf(CopyFormat.MALFORMED) >= 0
+                        && field.codePoints().anyMatch(c -> c == CopyFormat.MALFORMED))) {
             throw new TarnException(
                             ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
                             "invalid byte sequence for encoding \"" + encoding + "\"")

@@ -2,13 +2,11 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -79,7 +77,8 @@ public final class TableCommands {
                         columns,
                         key == null ? List.of() : specs.ordinals(key.columns(), "primary key"),
                         specs.primaryKeyName(key == null ? null : keys.get(0).name()),
-                        keys.stream().skip(key == null ? 0 : 1)
+                        keys.stream()
+                                .skip(key == null ? 0 : 1)
                                 .map(specs::unique)
                                 .toList(),
                         ofType(TableConstraint.Check.class, constraints).stream()

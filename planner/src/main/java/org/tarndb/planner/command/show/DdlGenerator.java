@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
-import org.tarndb.storage.type.Collation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,6 +30,7 @@ import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -95,7 +95,9 @@ public final class DdlGenerator {
     }
 
     private String column(TableDef table, ColumnDef column) {
-        String definition = quote(column.name()) + " " + type(column.type()) + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "") + (column.nullable() ? "" : " NOT NULL");
+        String definition = quote(column.name()) + " " + type(column.type())
+                + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "")
+                + (column.nullable() ? "" : " NOT NULL");
         String source = valueSource(column);
         if (source == null) {
             return definition;

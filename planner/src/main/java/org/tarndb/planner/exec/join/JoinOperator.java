@@ -1,8 +1,8 @@
 package org.tarndb.planner.exec.join;
 
-import java.util.function.Supplier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -27,7 +27,8 @@ final class JoinOperator implements Operator {
     private boolean rightHasNull;
     private long leftRows;
 
-    private JoinOperator(JoinSpec join, boolean ordered, Operator left, Supplier<Operator> right, ExecutionContext context) {
+    private JoinOperator(
+            JoinSpec join, boolean ordered, Operator left, Supplier<Operator> right, ExecutionContext context) {
         this.join = join;
         this.ordered = ordered;
         this.left = left;
@@ -37,7 +38,8 @@ final class JoinOperator implements Operator {
         this.right = new BatchCursor(join.kind() == JoinKind.NULL_AWARE_ANTI ? rows.map(this::detectNull) : rows);
     }
     /** Opens a join. If {@code ordered} is true, it restores the order of the left input after spilling. */
-    static Operator open(JoinSpec join, boolean ordered, Plan left, Supplier<Operator> right, ExecutionContext context) {
+    static Operator open(
+            JoinSpec join, boolean ordered, Plan left, Supplier<Operator> right, ExecutionContext context) {
         Operator leftInput = left.open(context);
         try {
             return new JoinOperator(join, ordered, leftInput, right, context);

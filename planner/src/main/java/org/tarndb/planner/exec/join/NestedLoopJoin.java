@@ -47,6 +47,11 @@ public record NestedLoopJoin(
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return JoinOperator.open(JoinSpec.of(left, right, kind, List.of(), condition), ordered, left, () -> right.open(context), context);
+        return JoinOperator.open(
+                JoinSpec.of(left, right, kind, List.of(), condition),
+                ordered,
+                left,
+                () -> right.open(context),
+                context);
     }
 }

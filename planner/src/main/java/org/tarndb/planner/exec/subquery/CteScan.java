@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec.subquery;
 
-import org.tarndb.storage.error.TarnException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -8,6 +7,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of a materialized common table expression. Its query runs once, and only as far as some scan has read. */
