@@ -41,7 +41,7 @@ final class JoinPlanner {
     /** The correlation variable for the index nested loop candidates of each join. */
     private final Map<Join, Integer> variables = new IdentityHashMap<>();
     /** The decorrelated joins that must be a {@link GroupJoin}. */
-    private final Map<RelNode, Fallback> fallbacks = new IdentityHashMap<>();
+    private final IdentityHashMap<RelNode, Fallback> fallbacks = new IdentityHashMap<>();
 
     private record Fallback(RelNode perRow, int variable) {}
 

@@ -7,6 +7,7 @@ import java.util.List;
  * The rules for case conversion and character classes of a string type. They do not affect comparisons. Later constants
  * take precedence. The type's scale holds the ordinal.
  */
+@SuppressWarnings("EnumOrdinal")
 public enum Collation {
     /** Unicode rules. */
     DEFAULT,

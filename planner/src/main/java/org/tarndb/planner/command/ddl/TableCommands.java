@@ -113,7 +113,7 @@ public final class TableCommands {
         return keys.isEmpty() ? null : keys.get(0);
     }
 
-    /** Returns the distinct unique keys, starting with the primary key. An unnamed key takes the name of a repetition. */
+    /** Returns the distinct keys, starting with the primary key. An unnamed key takes the name of a repetition. */
     private static List<TableConstraint.Unique> distinctKeys(
             List<TableConstraint> constraints, TableConstraint.@Nullable PrimaryKey key) {
         List<TableConstraint.Unique> keys = new ArrayList<>(ofType(TableConstraint.Unique.class, constraints));
