@@ -13,6 +13,7 @@ import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
@@ -268,7 +269,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 ? NullOrder.UNSPECIFIED
                 : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;
         return new SortItem(
-                builders.expressions.expression(context.expression()),
+                Collate.strip(builders.expressions.expression(context.expression())),
                 context.DESC() != null,
                 nulls,
                 source.position(context));

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.CaseExpression.WhenClause;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Comparison;
 import org.tarndb.parser.ast.expression.DefaultValue;
@@ -209,6 +210,12 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
             out.add(" WHEN ").expression(branch.when()).add(" THEN ").expression(branch.then());
         }
         return out.clause(" ELSE ", node.otherwise()).add(" END");
+    }
+
+    @Override
+    public SqlBuffer visitCollate(Collate node) {
+        return out.expression(node.operand(), Precedence.COLLATE)
+                .add(node.ascii() ? " COLLATE \"C\"" : " COLLATE \"default\"");
     }
 
     @Override

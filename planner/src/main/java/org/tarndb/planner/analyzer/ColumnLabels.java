@@ -7,6 +7,7 @@ import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.CaseExpression;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
@@ -34,6 +35,9 @@ final class ColumnLabels {
         if (node instanceof Slice slice) {
             return of(slice.operand(), subqueries);
         }
+        if (node instanceof Collate collate) {
+            return of(collate.operand(), subqueries);
+        }
         if (node instanceof Cast cast) {
             return cast.type().name().last().text();
         }
@@ -56,6 +60,9 @@ final class ColumnLabels {
         }
         if (node instanceof SpecialValue value) {
             return value.kind().name().toLowerCase(Locale.ROOT);
+        }
+        if (node instanceof Collate collate) {
+            return name(collate.operand(), subqueries);
         }
         if (node instanceof Cast cast) {
             return name(cast.operand(), subqueries);

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
@@ -99,7 +100,7 @@ public final class ExpressionBinder {
         return bindOperand(
                 node instanceof SpecialValue value && value.kind() == SpecialValue.Kind.CURRENT_TIME
                         ? new SpecialValue(SpecialValue.Kind.LOCALTIME, value.precision(), value.position())
-                        : node);
+                        : Collate.strip(node));
     }
 
     public List<Expr> bindOperands(List<Expression> nodes) {

@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /** Resolution of syntax-tree type names to SQL types. */
@@ -41,7 +42,16 @@ public final class TypeNames {
         } else {
             type = builtin(name);
         }
+        type = name.ascii() ? collate(type, Collation.C) : type;
         return name.array() ? SqlType.array(type) : type;
+    }
+
+    /** Applies a COLLATE clause. */
+    static SqlType collate(SqlType type, Collation collation) {
+        if (!type.baseType().kind().isCharacter()) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "collations are not supported by type " + type);
+        }
+        return collation.applyTo(type);
     }
 
     private static SqlType builtin(TypeName name) {

@@ -8,6 +8,7 @@ import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -127,7 +128,9 @@ public final class Coercions {
         if (candidate.kind() == TypeKind.UNKNOWN) {
             return SqlType.TEXT;
         }
-        return Collections.frequency(types, candidate) == types.size() ? candidate : candidate.unconstrained();
+        int matching = Collections.frequency(types, candidate)
+                + (candidate.equals(SqlType.NAME) ? Collections.frequency(types, SqlType.UNKNOWN) : 0);
+        return matching == types.size() ? candidate : Collation.of(types).passTo(candidate.unconstrained());
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {

@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
@@ -26,6 +27,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -227,7 +229,12 @@ final class ProjectFilterPlanner {
         TableTerms terms = planner.scans().terms(table);
         List<SortKey> below = new ArrayList<>();
         for (SortKey key : order) {
-            int term = terms.term(Rexes.toExpr(project.getProjects().get(key.column())));
+            Expr value = Rexes.toExpr(project.getProjects().get(key.column()));
+            if (value instanceof CastExpr cast
+                    && Collation.of(cast.type()).applyTo(cast.operand().type()).equals(cast.type())) {
+                value = cast.operand(); // COLLATE does not change the order.
+            }
+            int term = terms.term(value);
             if (term == TableTerms.NONE) {
                 return List.of();
             }

@@ -15,6 +15,7 @@ import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.PgFunctions;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -23,6 +24,7 @@ import org.tarndb.storage.type.TypeOids;
 /** The views of {@code pg_catalog} that describe types and functions. */
 final class PgTypeViews {
     static final NamedOid DEFAULT_COLLATION = new NamedOid(100, "default");
+    static final NamedOid C_COLLATION = new NamedOid(950, "C");
 
     private static final long ANYELEMENT_OID = 2283;
 
@@ -86,6 +88,9 @@ final class PgTypeViews {
     }
 
     static long collation(SqlType type) {
+        if (Collation.of(type) == Collation.C) {
+            return C_COLLATION.oid();
+        }
         return type.baseType().kind().isCharacter() ? DEFAULT_COLLATION.oid() : 0;
     }
 

@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -147,9 +148,10 @@ final class AlterTableExecutor {
         if (changed.using() == null && before.equals(column)) {
             return;
         }
-        // A CHECK constraint may evaluate differently if the type kind changes, which forces a rewrite.
+        // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
         boolean checksHold = table.checks().isEmpty()
-                || before.type().kind() == column.type().kind();
+                || (before.type().kind() == column.type().kind()
+                        && Collation.of(before.type()) == Collation.of(column.type()));
         if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
             schema.changeTable(
                     table.id(),

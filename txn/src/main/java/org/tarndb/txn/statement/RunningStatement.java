@@ -81,11 +81,6 @@ public final class RunningStatement {
         return transaction.changes();
     }
 
-    /** Returns the write set without this statement's changes. */
-    public WriteSet writeSetAtStart() {
-        return changesAtStart.writeSet();
-    }
-
     /** Returns the newest catalog without this statement's changes, or null if it is that of the read version. */
     public @Nullable Catalog concurrentCatalog() {
         Catalog newest = tip().catalog();

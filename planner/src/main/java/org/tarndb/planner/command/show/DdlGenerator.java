@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -94,7 +95,9 @@ public final class DdlGenerator {
     }
 
     private String column(TableDef table, ColumnDef column) {
-        String definition = quote(column.name()) + " " + type(column.type()) + (column.nullable() ? "" : " NOT NULL");
+        String definition = quote(column.name()) + " " + type(column.type())
+                + (Collation.of(column.type()) == Collation.C ? " COLLATE \"C\"" : "")
+                + (column.nullable() ? "" : " NOT NULL");
         String source = valueSource(column);
         if (source == null) {
             return definition;
