@@ -120,7 +120,10 @@ public final class Database implements AutoCloseable {
 
     static Database open(
             Path directory, Env env, DatabaseOptions options, BuildOptions buildOptions, @Nullable ReplicatedLog log) {
-        RecoveredDatabase recovered = RecoveredDatabase.open(env, directory, options.storage());
+        int members = log == null ? 0 : log.storedMemberCount();
+        RecoveredDatabase recovered = members == 0
+                ? RecoveredDatabase.open(env, directory, options.storage())
+                : RecoveredDatabase.openMember(env, directory, options.storage(), members > 1);
         try {
             return new Database(
                     log != null

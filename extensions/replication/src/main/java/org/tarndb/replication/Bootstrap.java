@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -19,6 +21,10 @@ final class Bootstrap {
     private final NodeContext context;
     private final NodeConfig config;
     private final Replica replica;
+    private final long startNanos = System.nanoTime();
+
+    /** Whether the replica's state was replaced after its latest checkpoint. */
+    private boolean unsaved;
 
     /** A reachable node that belongs to a cluster. */
     private record Contact(Member member, UUID cluster, Report report) {}
@@ -36,7 +42,7 @@ final class Bootstrap {
     void validate() {
         LogPosition position = replica.position();
         if (position != null) {
-            Member owner = new LogDirectory(config, position.clusterId()).read().self();
+            Member owner = membership().map(LogDirectory.Membership::self).orElse(config.self);
             if (!owner.equals(config.self)) {
                 throw mismatch("database belongs to " + owner + ", not " + config.self);
             }
@@ -55,12 +61,21 @@ final class Bootstrap {
         }
     }
 
+    private Optional<LogDirectory.Membership> membership() {
+        return Optional.ofNullable(replica.position())
+                .flatMap(position ->
+                        LogDirectory.ifIntact(new LogDirectory(config, position.clusterId())::readMembership));
+    }
+
+    /** Returns whether the node has no other member to copy from. */
+    boolean isAlone() {
+        return membership().map(LogDirectory.Membership::members).orElse(config.peers).equals(List.of(config.self));
+    }
+
     private void validate(Contact contact) {
         LogPosition position = replica.position();
         // Without a leader, it may be the peer that is in the wrong cluster.
-        if (position == null
-                ? replica.csn() > 0
-                : !position.clusterId().equals(contact.cluster) && contact.report.isLeader()) {
+        if ((position == null && replica.csn() > 0) || (isForeign(contact) && contact.report.isLeader())) {
             throw mismatch("database does not belong to cluster " + contact.cluster + " of " + contact.member);
         }
         for (Member member : contact.report.members()) {
@@ -72,6 +87,14 @@ final class Bootstrap {
                         .withHint("Choose another name, or remove that node first.");
             }
         }
+    }
+
+    /** Returns whether this node has belonged to a cluster, and a peer belongs to another one. */
+    private boolean isForeign(Contact contact) {
+        LogPosition position = replica.position();
+        return position != null
+                ? !position.clusterId().equals(contact.cluster)
+                : !LogDirectory.used(config).isEmpty() && !new LogDirectory(config, contact.cluster).isUsed();
     }
 
     private static TarnException mismatch(String message) {
@@ -87,6 +110,8 @@ final class Bootstrap {
     private Survey survey() {
         Survey survey = new Survey(new ArrayList<>(), new ArrayList<>());
         List<Member> queue = new ArrayList<>(config.peers);
+        membership().ifPresent(stored -> queue.addAll(
+                stored.members().stream().filter(member -> !queue.contains(member)).toList()));
         for (int i = 0; i < queue.size(); i++) {
             Member peer = queue.get(i);
             try {
@@ -108,46 +133,93 @@ final class Bootstrap {
     }
 
     /**
-     * Joins the cluster of the peers, or founds one if all peers confirm that none exists.
+     * Copies the database from a node that has everything that this node may have acknowledged. An empty node founds a
+     * cluster instead if all peers confirm that none exists.
      *
+     * @param logIntact whether only the database is damaged
      * @throws IOException if neither is possible yet
      */
-    void joinOrFound() throws IOException {
+    void acquire(boolean logIntact) throws IOException {
         Survey survey = survey();
-        survey.contacts.forEach(this::validate);
+        boolean empty = replica.position() == null && LogDirectory.used(config).isEmpty();
+        if (replica.position() == null) {
+            survey.contacts.forEach(this::validate);
+        }
         // An unreachable peer may hold commits that this node acknowledged before it lost its disk.
         boolean initial =
-                survey.errors.isEmpty() && survey.contacts.stream().allMatch(contact -> contact.report.initial());
-        for (Contact contact : survey.contacts) {
-            if (initial || contact.report.isLeader()) {
-                copyFrom(contact.member, contact.cluster);
-                return;
+                empty && survey.errors.isEmpty() && survey.contacts.stream().allMatch(contact -> contact.report.initial());
+        Optional<Contact> source = survey.contacts.stream()
+                .filter(contact -> !isForeign(contact))
+                .filter(contact -> initial
+                        || contact.report.isLeader()
+                        || contact.report.status().appliedIndex() >= requiredIndex(contact.cluster, logIntact))
+                .max(Comparator.comparing(contact -> contact.report.isLeader()));
+        if (source.isPresent()) {
+            Contact contact = source.get();
+            if (contact.report.members().size() > 3 && requiredIndex(contact.cluster, logIntact) == Long.MAX_VALUE) {
+                // An unreachable candidate may still count on a vote that this node has forgotten.
+                long elapsedNanos = System.nanoTime() - startNanos;
+                Calls.pause(
+                        config.options.electionTimeout().minusNanos(elapsedNanos).toMillis(), context.closing());
             }
-        }
-        if (!survey.errors.isEmpty()) {
+            long term = survey.contacts.stream()
+                    .filter(other -> other.cluster.equals(contact.cluster))
+                    .mapToLong(other -> other.report.status().term())
+                    .max()
+                    .orElseThrow();
+            copy(contact.member, contact.cluster, logIntact, term);
+        } else if (!survey.errors.isEmpty()) {
             throw new IOException(String.join("; ", survey.errors));
-        }
-        if (!survey.contacts.isEmpty() || !isFounder()) {
+        } else if (empty && survey.contacts.isEmpty() && isFounder()) {
+            found(config.peers);
+        } else {
             throw new IOException("waiting for a leader");
         }
-        found(config.peers);
+    }
+
+    /** Returns the log index that a copy must include, or the maximum if this node cannot know it. */
+    private long requiredIndex(UUID cluster, boolean logIntact) {
+        return logIntact
+                ? replica.appliedIndex()
+                : LogDirectory.ifIntact(new LogDirectory(config, cluster)::readWatermark)
+                        .map(watermark -> Math.max(watermark.index(), replica.appliedIndex()))
+                        .orElse(Long.MAX_VALUE);
     }
 
     private void found(List<Member> members) {
         UUID cluster = UUID.randomUUID();
-        new LogDirectory(config, cluster).write(new LogDirectory.Membership(config.self, members, INITIAL_INDEX));
+        new LogDirectory(config, cluster).reset(members, 0, INITIAL_INDEX);
         replica.found(cluster, INITIAL_INDEX);
+        unsaved = true;
     }
 
-    /** Replaces the replica's state with that of another node. */
-    void copyFrom(Member source, UUID cluster) throws IOException {
+    /** Copies the database for a node whose log is intact, but ends before the leader's begins. */
+    void catchUp(Member leader, UUID cluster) throws IOException {
+        copy(leader, cluster, true, 0);
+    }
+
+    /** Replaces the replica's state. A node without an intact log casts no vote up to the given term. */
+    private void copy(Member source, UUID cluster, boolean logIntact, long term) throws IOException {
+        LogDirectory directory = new LogDirectory(config, cluster);
         List<Member> members = Member.parse(context.client()
-                .call(source, cluster, PeerService.Request.BEGIN_TRANSFER)
+                .call(source, cluster, PeerService.Request.BEGIN_TRANSFER, requiredIndex(cluster, logIntact))
                 .getString());
-        replica.install(
-                () -> nextChunk(source, cluster),
-                position -> new LogDirectory(config, cluster)
-                        .write(new LogDirectory.Membership(config.self, members, position.index())));
+        replica.install(() -> nextChunk(source, cluster), position -> {
+            if (logIntact) {
+                directory.writeMembers(members);
+            } else {
+                directory.reset(members, Math.max(term, position.term()), position.index());
+            }
+            unsaved = true;
+        });
+    }
+
+    /** Writes a checkpoint if the replica's state has been replaced. */
+    void save() {
+        if (unsaved) {
+            replica.checkpoint();
+            unsaved = false;
+        }
     }
 
     private byte[] nextChunk(Member source, UUID cluster) {
@@ -163,7 +235,7 @@ final class Bootstrap {
 
     /**
      * Recovers from the loss of the majority if {@code recover_cluster} names this node's cluster. The node applies its
-     * whole log and becomes the only member of a new cluster.
+     * log, up to any damage, and becomes the only member of a new cluster.
      */
     void recoverIfRequested() {
         String lost = config.options.lostCluster();
@@ -172,10 +244,10 @@ final class Bootstrap {
             if (survey().contacts.stream().anyMatch(contact -> contact.report.isLeader())) {
                 throw mismatch("cannot recover cluster " + lost + " because a peer is the leader");
             }
-            LogDirectory directory = new LogDirectory(config, position.clusterId());
-            directory.reconcile(replica);
             // Any entry may have been committed and acknowledged without this node knowing.
-            directory.forEachEntry(entry -> ReplicaStateMachine.apply(replica, entry));
+            new LogDirectory(config, position.clusterId())
+                    .readLog(position)
+                    .forEachEntry(entry -> ReplicaStateMachine.apply(replica, entry));
             found(List.of(config.self));
         } else if (!lost.isEmpty()
                 && !(lost.matches("[0-9a-f-]{36}") && Files.isDirectory(config.directory.resolve(lost)))) {

@@ -1,146 +1,200 @@
 package org.tarndb.replication;
 
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Consumer;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageMetadata;
-import org.apache.ratis.util.SizeInBytes;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.txn.replica.Replica;
+import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
+import org.tarndb.txn.commit.LogPosition;
 
-/** A node's files for one cluster: the Raft log, and a membership file that says how the log begins. */
+/**
+ * A node's files for one cluster: the Raft log, the membership file and the watermark. Methods throw FILE_CORRUPTED if
+ * the node may have lost a part of them.
+ */
 final class LogDirectory {
-    private final FileSystem files = FileSystem.local();
+    private static final SectionType MEMBERSHIP = new SectionType("TARN-MEM", 1, "membership file");
+    private static final SectionType WATERMARK = new SectionType("TARN-ACK", 1, "log watermark");
+    private static final int MAX_FILE_BYTES = 1 << 20;
+
+    private final FileSystem files;
+    private final Member self;
     private final Path path;
-    private final UUID clusterId;
+    private final Path storage;
+    private final Path segments;
+    private final Path membershipFile;
+    private final Path watermarkFile;
 
     /**
      * The content of the membership file.
      *
-     * @param members the members until the log has a configuration
-     * @param resetIndex the index of a state that makes the existing log obsolete, or -1
+     * @param members the last applied configuration, which holds unless the log has one
      */
-    record Membership(Member self, List<Member> members, long resetIndex) {}
+    record Membership(Member self, List<Member> members) {}
 
     LogDirectory(NodeConfig config, UUID clusterId) {
+        this.files = config.files;
+        this.self = config.self;
         this.path = config.directory.resolve(clusterId.toString());
-        this.clusterId = clusterId;
+        this.storage = path.resolve(clusterId.toString());
+        this.segments = storage.resolve("current");
+        this.membershipFile = path.resolve("membership");
+        this.watermarkFile = path.resolve("watermark");
+    }
+
+    /** Returns the directories of the clusters in which the node has run a Raft server. */
+    static List<LogDirectory> used(NodeConfig config) {
+        return config.files.list(config.directory).stream()
+                .map(path -> String.valueOf(path.getFileName()))
+                .filter(name -> name.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
+                .map(name -> new LogDirectory(config, UUID.fromString(name)))
+                .filter(LogDirectory::isUsed)
+                .toList();
+    }
+
+    boolean isUsed() {
+        return files.isDirectory(storage);
     }
 
     Path path() {
         return path;
     }
 
-    Membership read() {
-        Path file = path.resolve("membership");
+    /** Returns the result of reading a file, or nothing if the file is damaged. */
+    static <T> Optional<T> ifIntact(Supplier<T> reader) {
         try {
-            List<String> lines = Files.readAllLines(file);
-            return new Membership(
-                    Member.parse(lines.get(0)).get(0), Member.parse(lines.get(1)), Long.parseLong(lines.get(2)));
-        } catch (IOException | RuntimeException e) {
-            throw new TarnException(ErrorCode.FILE_CORRUPTED, "could not read \"" + file + "\": " + e, e)
-                    .withHint("Start the node with an empty directory to copy the database from the leader.");
-        }
-    }
-
-    /** Replaces the membership file atomically and durably. */
-    void write(Membership membership) {
-        byte[] bytes = (Member.format(List.of(membership.self)) + "\n" + Member.format(membership.members) + "\n"
-                        + membership.resetIndex + "\n")
-                .getBytes(StandardCharsets.UTF_8);
-        Path temporary = path.resolve("membership.tmp");
-        files.createDirectories(path);
-        if (files.exists(temporary)) {
-            files.delete(temporary);
-        }
-        try (FileHandle file = files.open(temporary, FileSystem.OpenMode.CREATE)) {
-            file.write(0, bytes, 0, bytes.length);
-            file.force();
-        }
-        files.rename(temporary, path.resolve("membership"));
-        files.syncDirectory(path);
-    }
-
-    /** Completes or abandons a replacement of the replica's state, so that the log continues from its checkpoint. */
-    Membership reconcile(Replica replica) {
-        Membership membership = read();
-        if (membership.resetIndex >= 0) {
-            if (replica.appliedIndex() >= membership.resetIndex) {
-                replica.checkpoint();
-                deleteEntries();
-                raiseTerm(Objects.requireNonNull(replica.position()).term());
+            return Optional.of(reader.get());
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
             }
-            write(new Membership(membership.self, membership.members, -1));
-        }
-        return membership;
-    }
-
-    /** Deletes the segments and their configuration, but keeps the term and the vote. */
-    private void deleteEntries() {
-        for (Path file : files.list(segmentDirectory())) {
-            if (LogSegmentPath.matchLogSegment(file) != null || file.endsWith("raft-meta.conf")) {
-                files.delete(file);
-                files.syncDirectory(segmentDirectory());
-            }
+            return Optional.empty();
         }
     }
 
-    /** Ensures that the node's current term is not behind its data. */
-    private void raiseTerm(long term) {
-        try (RaftStorage storage = RaftStorage.newBuilder()
-                .setDirectory(path.resolve(clusterId.toString()).toFile())
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .setStorageFreeSpaceMin(SizeInBytes.ZERO)
-                .build()) {
-            storage.initialize();
-            if (storage.getMetadataFile().getMetadata().getTerm() < term) {
-                storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(term, null));
-            }
-        } catch (IOException e) {
-            throw new TarnException(ErrorCode.IO_ERROR, "could not write to \"" + path + "\": " + Calls.describe(e), e);
-        }
-    }
-
-    /** Reads all entries, committed or not. The Raft server must not be running. */
-    void forEachEntry(Consumer<LogEntryProto> action) {
-        List<LogSegmentPath> segments = files.list(segmentDirectory()).stream()
-                .map(LogSegmentPath::matchLogSegment)
-                .filter(Objects::nonNull)
-                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+    Membership readMembership() {
+        List<String> lines = StandardCharsets.UTF_8
+                .decode(read(membershipFile, MEMBERSHIP))
+                .toString()
+                .lines()
                 .toList();
-        for (LogSegmentPath segment : segments) {
-            try {
-                LogSegment.readSegmentFile(
-                        segment.getPath().toFile(),
-                        segment.getStartEnd(),
-                        NodeConfig.MAX_ENTRY_SIZE,
-                        RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION,
-                        null,
-                        action);
-            } catch (IOException e) {
-                throw new TarnException(
-                        ErrorCode.FILE_CORRUPTED,
-                        "could not read \"" + segment.getPath() + "\": " + Calls.describe(e),
-                        e);
-            }
+        return new Membership(Member.parse(lines.get(0)).get(0), Member.parse(lines.get(1)));
+    }
+
+    void writeMembers(List<Member> members) {
+        String text = Member.format(List.of(self)) + "\n" + Member.format(members);
+        replace(membershipFile, FileSection.encode(MEMBERSHIP, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    Watermark.Value readWatermark() {
+        ByteBuffer body = read(watermarkFile, WATERMARK);
+        return new Watermark.Value(body.getLong(), body.getLong());
+    }
+
+    /** Durably updates the watermark within one sector, which a power loss cannot tear. */
+    void overwriteWatermark(Watermark.Value value) {
+        write(watermarkFile, FileSystem.OpenMode.READ_WRITE, encode(value));
+    }
+
+    private static byte[] encode(Watermark.Value value) {
+        return FileSection.encode(
+                WATERMARK,
+                ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(value.term())
+                        .putLong(value.index())
+                        .array());
+    }
+
+    /** Verifies that the node has everything that it has acknowledged, and prepares the files for a Raft server. */
+    void recover(LogPosition checkpoint) {
+        readMembership();
+        Watermark.Value watermark = readWatermark();
+        LogSegments log = readLog(checkpoint);
+        if (!log.covers(watermark.index())) {
+            throw FileErrors.corrupted("log in \"" + segments + "\" ends at entry " + log.lastIndex() + ", but entry "
+                    + watermark.index() + " was acknowledged");
+        }
+        long term = Math.max(watermark.term(), log.lastTerm());
+        if (log.lastIndex() < watermark.index()) {
+            overwriteWatermark(new Watermark.Value(term, log.lastIndex()));
+        }
+        files.createDirectories(segments);
+        log.trim(watermark.index());
+        overwriteWatermark(new Watermark.Value(term, log.lastIndex()));
+        deleteIfExists(segments.resolve("raft-meta.conf"));
+        // The watermark does not say for whom the node has voted. A vote for itself rules out a second one.
+        replace(
+                segments.resolve("raft-meta"),
+                ("term=" + term + "\nvotedFor=" + self.name() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    LogSegments readLog(LogPosition checkpoint) {
+        return new LogSegments(files, segments, checkpoint);
+    }
+
+    /** Starts an empty log after an index. The node counts as damaged until it has a checkpoint with that index. */
+    void reset(List<Member> members, long term, long index) {
+        long knownTerm =
+                ifIntact(this::readWatermark).map(Watermark.Value::term).orElse(0L);
+        LogSegments.deleteExcept(files, segments, List.of());
+        files.createDirectories(path);
+        replace(watermarkFile, encode(new Watermark.Value(Math.max(term, knownTerm), index)));
+        writeMembers(members);
+    }
+
+    /** Makes the creation, renaming and deletion of segments durable. Returns the open segment, if any. */
+    @Nullable
+    Path syncSegmentNames() {
+        files.syncDirectory(segments);
+        return files.list(segments).stream()
+                .filter(LogSegments::isOpen)
+                .findAny()
+                .orElse(null);
+    }
+
+    boolean exists(Path segment) {
+        return files.exists(segment);
+    }
+
+    private ByteBuffer read(Path file, SectionType type) {
+        if (!files.exists(file)) {
+            throw FileErrors.missing(file, "Every member of a cluster has this file.");
+        }
+        try (FileHandle handle = files.open(file, FileSystem.OpenMode.READ)) {
+            return FileSection.body(
+                    FileSection.read(type, file, handle, 0, (int) Math.min(handle.size(), MAX_FILE_BYTES)));
         }
     }
 
-    private Path segmentDirectory() {
-        return path.resolve(clusterId.toString()).resolve("current");
+    /** Replaces a file atomically and durably. */
+    private void replace(Path file, byte[] bytes) {
+        Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
+        deleteIfExists(temporary);
+        write(temporary, FileSystem.OpenMode.CREATE, bytes);
+        files.rename(temporary, file);
+        files.syncDirectory(Objects.requireNonNull(file.getParent()));
+    }
+
+    private void write(Path file, FileSystem.OpenMode mode, byte[] bytes) {
+        try (FileHandle handle = files.open(file, mode)) {
+            handle.write(0, bytes, 0, bytes.length);
+            handle.force();
+        }
+    }
+
+    private void deleteIfExists(Path file) {
+        if (files.exists(file)) {
+            files.delete(file);
+        }
     }
 }

@@ -18,11 +18,14 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.ClusterOptions;
@@ -32,6 +35,7 @@ final class NodeConfig {
     /** A bound on the size of an entry, including the engine's framing. */
     static final SizeInBytes MAX_ENTRY_SIZE = SizeInBytes.valueOf("3MB");
 
+    final FileSystem files;
     final Path directory;
     final ClusterOptions options;
     final List<Member> peers;
@@ -40,8 +44,9 @@ final class NodeConfig {
     private final String bindAddress;
     private final @Nullable GrpcTlsConfig tls;
 
-    NodeConfig(Path directory, ClusterOptions options) {
-        this.directory = directory;
+    NodeConfig(FileSystem files, Path databaseDirectory, ClusterOptions options) {
+        this.files = files;
+        this.directory = databaseDirectory.toAbsolutePath().resolve(DatabaseFiles.RAFT_NAME);
         this.options = options;
         try {
             this.peers = Member.parse(options.peers());
@@ -115,6 +120,10 @@ final class NodeConfig {
 
     /** Starts a server. Without a group, it only answers that it belongs to no cluster. Throws CANNOT_CONNECT. */
     RaftServer startServer(Path storage, @Nullable RaftGroup group, StateMachine stateMachine) {
+        Parameters parameters = parameters();
+        if (stateMachine.data() instanceof ServerInterceptor interceptor) {
+            GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(interceptor));
+        }
         // Ratis would otherwise terminate the application's JVM if the port is in use.
         ExitUtils.disableSystemExit();
         RaftServer server = null;
@@ -125,7 +134,7 @@ final class NodeConfig {
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .setStateMachine(stateMachine)
                     .setProperties(serverProperties(storage))
-                    .setParameters(parameters())
+                    .setParameters(parameters)
                     .build();
             server.start();
             return server;
@@ -178,6 +187,8 @@ final class NodeConfig {
         Log.Appender.setBufferByteLimit(properties, MAX_ENTRY_SIZE);
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, 2);
         Log.setPurgeGap(properties, 1);
+        // Ratis then waits for the watermark after it has synced the log, instead of before.
+        Log.StateMachineData.setSync(properties, false);
         // Logging the commit index would cost a second sync for each entry.
         Log.setLogMetadataEnabled(properties, false);
         // The leader only notifies a node that is too far behind, which then fetches the database.

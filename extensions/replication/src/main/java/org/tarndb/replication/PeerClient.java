@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,12 +65,12 @@ final class PeerClient implements AutoCloseable {
     }
 
     /** Sends a request and returns its reply. A peer with another protocol version counts as unreachable. */
-    ByteReader call(Member peer, UUID cluster, PeerService.Request request) throws IOException {
-        byte[] body = new ByteWriter()
+    ByteReader call(Member peer, UUID cluster, PeerService.Request request, long... arguments) throws IOException {
+        ByteWriter body = new ByteWriter()
                 .putByte(PeerService.VERSION)
                 .putString(request.name())
-                .putString(config.self.name())
-                .toBytes();
+                .putString(config.self.name());
+        Arrays.stream(arguments).forEach(body::putLong);
         RaftClientReply reply = send(
                 peer,
                 RaftClientRequest.newBuilder()
@@ -78,7 +79,7 @@ final class PeerClient implements AutoCloseable {
                         .setGroupId(RaftGroupId.valueOf(cluster))
                         .setCallId(CallId.getAndIncrement())
                         .setType(RaftClientRequest.staleReadRequestType(0))
-                        .setMessage(Message.valueOf(ByteString.copyFrom(body)))
+                        .setMessage(Message.valueOf(ByteString.copyFrom(body.toBytes())))
                         .build());
         ByteReader reader = new ByteReader(reply.getMessage().getContent().toByteArray(), "reply of " + peer);
         int version = reader.getByte();

@@ -13,7 +13,7 @@ import org.tarndb.txn.replica.Replica;
 
 /** The requests that nodes exchange outside the log. They travel as Ratis queries, and so share its TLS. Thread-safe. */
 final class PeerService implements AutoCloseable {
-    static final int VERSION = 1;
+    static final int VERSION = 2;
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long TRANSFER_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -47,7 +47,8 @@ final class PeerService implements AutoCloseable {
                 case REPORT -> node.report().write(reply);
                 case READ_INDEX ->
                     reply.putLong(Calls.await(node.followerReadIndex(), WAIT_NANOS, Cancellation.never()));
-                case BEGIN_TRANSFER -> reply.putString(Member.format(beginTransfer(reader.getString())));
+                case BEGIN_TRANSFER -> 
+                    reply.putString(Member.format(beginTransfer(reader.getString(), reader.getLong())));
                 case NEXT_CHUNK -> reply.putBytes(nextChunk(reader.getString()));
             }
             return reply.toBytes();
@@ -60,13 +61,13 @@ final class PeerService implements AutoCloseable {
         }
     }
 
-    private List<Member> beginTransfer(String receiver) throws IOException {
-        List<Member> members = node.awaitWholeLog(WAIT_NANOS);
+    private List<Member> beginTransfer(String receiver, long requiredIndex) throws IOException {
+        node.awaitCopyable(requiredIndex, WAIT_NANOS);
         Transfer previous = transfers.put(receiver, new Transfer(replica.export(), System.nanoTime()));
         if (previous != null) {
             previous.chunks.close();
         }
-        return members;
+        return node.appliedMembers();
     }
 
     private byte[] nextChunk(String receiver) throws IOException {

@@ -2,7 +2,6 @@ package org.tarndb.replication;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,6 +33,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.replica.Proposal;
@@ -62,11 +62,14 @@ final class RaftNode implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
     private final Conditions conditions = new Conditions();
     private final AtomicLong announcedIndex = new AtomicLong();
+    private final LogDirectory directory;
+    private final Watermark watermark;
     private final PeerMonitor peers;
     private final PeerService service;
     private final ReplicaStateMachine machine;
     private final RaftServer server;
     private final RaftServer.Division division;
+    private final DiskMonitor disk;
 
     /** The index of the checkpoint before the latest. Later entries are kept for followers that lag. */
     private long previousCheckpointIndex;
@@ -76,25 +79,28 @@ final class RaftNode implements AutoCloseable {
     private long observedIndex;
     private int stalledTicks;
 
-    RaftNode(NodeContext context, LogPosition checkpointed, Path storage, List<Member> members) {
+    RaftNode(NodeContext context, LogPosition checkpointed, LogDirectory directory, List<Member> members) {
         this.context = context;
         this.replica = context.replica();
         this.self = context.config().self;
         this.group = RaftGroupId.valueOf(checkpointed.clusterId());
         this.peers = new PeerMonitor(context.client(), group.getUuid(), context.executor(), conditions::check);
         this.service = new PeerService(this, replica);
-        this.machine = new ReplicaStateMachine(replica, checkpointed, service, context.executor(), conditions::check);
+        this.directory = directory;
+        this.watermark = new Watermark(directory);
+        this.machine = new ReplicaStateMachine(context, checkpointed, directory, watermark, service, conditions::check);
         this.initialMembers = members;
         // A node that is not a member yet must start without a configuration.
         List<RaftPeer> voters =
                 isAmong(members) ? members.stream().map(Member::toPeer).toList() : List.of();
-        this.server = context.config().startServer(storage, RaftGroup.valueOf(group, voters), machine);
+        this.server = context.config().startServer(directory.path(), RaftGroup.valueOf(group, voters), machine);
         try {
             this.division = server.getDivision(group);
         } catch (IOException e) {
             IOUtils.cleanup(null, server);
             throw new UncheckedIOException(e);
         }
+        this.disk = new DiskMonitor(context, division.getRaftLog(), watermark);
     }
 
     /** Does the periodic work. Called by one thread. */
@@ -104,6 +110,23 @@ final class RaftNode implements AutoCloseable {
         service.endTransfers(peers);
         replica.setLeader(describeLeader());
         truncate(checkpointed);
+        disk.tick(division.getInfo().isLeader());
+        if (!disk.problem().isEmpty() && successor().isPresent()) {
+            resign();
+        }
+    }
+
+    /** Ends any leadership without writing to the disk. A failed attempt is not reported. */
+    void resign() {
+        try {
+            handOver(context.closing());
+        } catch (IOException handOverFailed) {
+            try {
+                transferLeadership(null, context.closing());
+            } catch (IOException e) {
+                // The node has lost the leadership already, or the caller tries again.
+            }
+        }
     }
 
     private void promoteIfDue() {
@@ -150,9 +173,18 @@ final class RaftNode implements AutoCloseable {
     @Nullable
     String failure() {
         Throwable cause = machine.logFailure();
-        return cause != null
-                ? "could not write the log: " + Calls.describe(cause)
-                : division.getInfo().isAlive() ? null : "the node was removed from the cluster, or its log failed";
+        if (cause != null) {
+            return "could not write the log: " + Calls.describe(cause);
+        }
+        if (division.getInfo().isAlive()) {
+            return null;
+        }
+        return problem().isEmpty() ? "the node was removed from the cluster, or its log failed" : problem();
+    }
+
+    private String problem() {
+        TarnException damage = replica.damage();
+        return damage != null ? damage.primaryMessage() : disk.problem();
     }
 
     /**
@@ -210,7 +242,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     private NodeStatus status() {
-        return context.status(role(), division.getInfo().getCurrentTerm(), "");
+        return context.status(role(), division.getInfo().getCurrentTerm(), problem());
     }
 
     private NodeStatus.Role role() {
@@ -339,24 +371,32 @@ final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Waits until the replica's state covers the whole log, and returns the members. A node that replaces its log with
-     * that state cannot forget an entry that it once acknowledged.
+     * Waits until the replica's state can replace the log of another node. It must include the required index or, failing
+     * that, every entry that a current leader can count the node for.
      */
-    List<Member> awaitWholeLog(long timeoutNanos) throws IOException {
-        RaftConfiguration configuration = division.getRaftConf();
-        if (!configuration.getPreviousPeers().isEmpty()) {
-            throw new IOException("the membership is changing");
-        }
-        if (!isInitial()) {
+    void awaitCopyable(long requiredIndex, long timeoutNanos) throws IOException {
+        if (!isInitial() && positionIndex() < requiredIndex) {
+            long term = replica.leaderTerm();
+            if (term < 0) {
+                throw new IOException(self + " is not the leader");
+            }
+            // The lease is not enough, because it may rest on a report that the receiver has forgotten.
+            long since = System.nanoTime();
             long last = lastIndex();
             Calls.await(
-                    leaderReadIndex()
-                            .thenCompose(index -> conditions.when(() ->
-                                    Objects.requireNonNull(replica.position()).index() >= last)),
+                    conditions.when(() -> isConfirmed(term, since) && positionIndex() >= last),
                     timeoutNanos,
                     context.closing());
         }
-        return Member.of(configuration.getCurrentPeers());
+    }
+
+    private long positionIndex() {
+        return Objects.requireNonNull(replica.position()).index();
+    }
+
+    /** Returns the members of the last applied configuration. */
+    List<Member> appliedMembers() {
+        return directory.readMembership().members();
     }
 
     void changeMembers(List<Member> from, List<Member> to, Cancellation cancellation) throws IOException {
@@ -371,26 +411,32 @@ final class RaftNode implements AutoCloseable {
                 cancellation);
     }
 
-    void transferLeadership(String successor, Cancellation cancellation) throws IOException {
+    /** Makes another node the leader. Without a successor, this node only steps down. */
+    void transferLeadership(@Nullable String successor, Cancellation cancellation) throws IOException {
         long timeoutMillis = 3 * context.config().options.electionTimeout().toMillis();
         TransferLeadershipRequest request = new TransferLeadershipRequest(
-                clientId, self.id(), group, CallId.getAndIncrement(), RaftPeerId.valueOf(successor), timeoutMillis);
+                clientId, self.id(), group, CallId.getAndIncrement(), successor == null ? null : RaftPeerId.valueOf(successor), timeoutMillis);
         await(
                 server.transferLeadershipAsync(request).copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS),
                 cancellation);
     }
 
-    /** Passes any leadership to the most advanced follower, which saves the cluster an election timeout. */
-    void handOver() throws IOException {
-        Optional<NodeStatus> successor = others().stream()
+    /** Returns the most advanced follower that reports no error. */
+    private Optional<NodeStatus> successor() {
+        return others().stream()
                 .map(peers::status)
-                .filter(node -> node.role() == NodeStatus.Role.FOLLOWER)
+                .filter(node -> node.role() == NodeStatus.Role.FOLLOWER && node.error().isEmpty())
                 .max(Comparator.comparingLong(NodeStatus::appliedIndex));
+    }
+
+    /** Passes any leadership to a follower, which saves the cluster an election timeout. */
+    void handOver(Cancellation cancellation) throws IOException {
+        Optional<NodeStatus> successor = successor();
         if (division.getInfo().isLeader() && successor.isPresent()) {
             String name = successor.get().name();
             // The last report may predate the successor's own shutdown.
             context.client().report(Member.find(members(), name), group.getUuid());
-            transferLeadership(name, Cancellation.never());
+            transferLeadership(name, cancellation);
         }
     }
 
@@ -403,6 +449,7 @@ final class RaftNode implements AutoCloseable {
         machine.stepDown();
         replica.setLeader(null);
         closeServer();
+        watermark.close();
         service.close();
     }
 

@@ -50,6 +50,9 @@ final class RatisLog implements ReplicatedLog {
     /** The server that answers peers until this node has a cluster. */
     private volatile @Nullable RaftServer placeholder;
 
+    /** Why the log may lack something that this node has acknowledged, or null. */
+    private volatile @Nullable TarnException logDamage;
+
     /** Why no Raft server is running. */
     private volatile String problem = "";
 
@@ -72,16 +75,30 @@ final class RatisLog implements ReplicatedLog {
     }
 
     @Override
+    public int storedMemberCount() {
+        // A node that is being recovered, or that has another node's directory, must not give up its database.
+        return LogDirectory.used(config).stream()
+                .map(directory -> LogDirectory.ifIntact(directory::readMembership)
+                        .orElse(new LogDirectory.Membership(config.self, config.peers)))
+                .mapToInt(stored -> stored.self().equals(config.self) && config.options.lostCluster().isEmpty()
+                        ? stored.members().size()
+                        : 1)
+                .min()
+                .orElse(0);
+    }
+
+    @Override
     public void start(Replica replica) {
         context = new NodeContext(config, replica, client, executor, () -> progress.get(), closing);
         checkpointed = replica.position();
         Bootstrap bootstrap = new Bootstrap(context());
         bootstrap.validate();
         bootstrap.recoverIfRequested();
-        if (replica.position() == null) {
+        replica.probeRuns();
+        if (replica.position() != null) {
+            startNode(bootstrap);
+        } else if (LogDirectory.used(config).isEmpty()) {
             placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
-        } else {
-            startNode();
         }
         loop(() -> supervise(bootstrap));
         loop(this::send);
@@ -113,11 +130,12 @@ final class RatisLog implements ReplicatedLog {
             } else if (running != null) {
                 watch(running, bootstrap);
             } else {
-                if (replica().position() == null) {
-                    bootstrap.joinOrFound();
+                if (id() == null || (damage() != null && !bootstrap.isAlone())) {
+                    bootstrap.acquire(id() != null && logDamage == null);
+                    logDamage = null;
                     setProblem("");
                 }
-                startNode();
+                startNode(bootstrap);
             }
         } catch (IOException | RuntimeException e) {
             if (e instanceof TarnException error
@@ -140,20 +158,55 @@ final class RatisLog implements ReplicatedLog {
             throw new IOException(failure);
         }
         Member leader = running.leader();
-        if (running.isBehind() && leader != null) {
+        if (replica().damage() != null && running.members().size() > 1) {
+            running.resign();
             stopNode("");
-            bootstrap.copyFrom(leader, Objects.requireNonNull(id()));
+            startNode(bootstrap);
+        } else if (running.isBehind() && leader != null) {
+            stopNode("");
+            bootstrap.catchUp(leader, Objects.requireNonNull(id()));
         } else {
             running.tick(Objects.requireNonNull(checkpointed));
         }
     }
 
-    private void startNode() {
+    /** Starts the Raft server, unless the node must first copy the database because it is damaged. */
+    private void startNode(Bootstrap bootstrap) {
+        bootstrap.save();
         LogDirectory directory = new LogDirectory(config, Objects.requireNonNull(id()));
-        List<Member> members = directory.reconcile(replica()).members();
-        members.forEach(member -> config.requireSecure(member.address()));
-        stopNode(problem);
-        node = new RaftNode(context(), Objects.requireNonNull(checkpointed), directory.path(), members);
+        LogPosition checkpoint = Objects.requireNonNull(checkpointed);
+        try {
+            directory.recover(checkpoint);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            if (bootstrap.isAlone()) {
+                throw e.withHint("Restore a backup, or set recover_cluster=" + id() + " to keep the readable commits.");
+            }
+            logDamage = e;
+        }
+        if (damage() == null || bootstrap.isAlone()) {
+            List<Member> members = directory.readMembership().members();
+            members.forEach(member -> config.requireSecure(member.address()));
+            stopNode(problem);
+            node = new RaftNode(context(), checkpoint, directory, members);
+        }
+    }
+
+    private @Nullable TarnException damage() {
+        TarnException error = logDamage;
+        return error != null ? error : replica().damage();
+    }
+
+    /** Returns why no Raft server is running, starting with any damage. */
+    private String describeProblem() {
+        TarnException damage = damage();
+        String cause = damage == null ? "" : damage.primaryMessage();
+        String reason = problem;
+        return cause.isEmpty() || reason.isEmpty() || cause.equals(reason)
+                ? cause.isEmpty() ? reason : cause
+                : cause + "; " + reason;
     }
 
     private void stopNode(String reason) {
@@ -195,7 +248,8 @@ final class RatisLog implements ReplicatedLog {
     RaftNode running() throws IOException {
         RaftNode running = node;
         if (running == null) {
-            throw new IOException(problem.isEmpty() ? "the node is joining the cluster" : problem);
+            String reason = describeProblem();
+            throw new IOException(reason.isEmpty() ? "the node is joining the cluster" : reason);
         }
         return running;
     }
@@ -245,10 +299,10 @@ final class RatisLog implements ReplicatedLog {
 
     List<NodeStatus> nodes() {
         RaftNode running = node;
-        boolean joining = replica().failure() == null && (id() == null || problem.isEmpty());
+        boolean joining = replica().failure() == null && (id() == null || problem.isEmpty() || damage() != null);
         return running != null
                 ? running.statuses()
-                : List.of(context().status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, problem));
+                : List.of(context().status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, describeProblem()));
     }
 
     @Override
@@ -281,14 +335,13 @@ final class RatisLog implements ReplicatedLog {
         // An interrupt would abandon the handover.
         boolean interrupted = Thread.interrupted();
         try {
-            running().handOver();
+            running().handOver(Cancellation.never());
         } catch (IOException e) {
             LOGGER.log(System.Logger.Level.TRACE, "No leadership was handed over", e);
         } finally {
             stopNode("");
             executor.shutdownNow();
             client.close();
-            RatisTimers.release();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

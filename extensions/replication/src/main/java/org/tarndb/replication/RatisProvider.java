@@ -3,6 +3,7 @@ package org.tarndb.replication;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.replica.ReplicatedLog;
 
@@ -19,6 +20,6 @@ public final class RatisProvider implements ReplicatedLog.Provider {
 
     @Override
     public ReplicatedLog create(Path databaseDirectory, ClusterOptions options) {
-        return new RatisLog(new NodeConfig(databaseDirectory.toAbsolutePath().resolve("raft"), options));
+        return new RatisLog(new NodeConfig(FileSystem.local(), databaseDirectory, options));
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,6 +10,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -17,7 +20,9 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.replica.Proposal;
 import org.tarndb.txn.replica.Replica;
@@ -36,6 +41,8 @@ final class ReplicaStateMachine extends BaseStateMachine {
     record Victory(long term, long nanos) {}
 
     private final Replica replica;
+    private final LogDirectory directory;
+    private final Watermark watermark;
     private final PeerService service;
     private final Runnable onApplied;
     private final Executor executor;
@@ -48,10 +55,17 @@ final class ReplicaStateMachine extends BaseStateMachine {
     private volatile boolean closed;
 
     ReplicaStateMachine(
-            Replica replica, LogPosition checkpointed, PeerService service, Executor executor, Runnable onApplied) {
-        this.replica = replica;
+            NodeContext context,
+            LogPosition checkpointed,
+            LogDirectory directory,
+            Watermark watermark,
+            PeerService service,
+            Runnable onApplied) {
+        this.replica = context.replica();
+        this.directory = directory;
+        this.watermark = watermark;
         this.service = service;
-        this.executor = executor;
+        this.executor = context.executor();
         this.onApplied = onApplied;
         this.checkpoint = snapshotAt(checkpointed);
         setLastAppliedTermIndex(checkpoint.getTermIndex());
@@ -82,7 +96,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     @Nullable
     Throwable logFailure() {
-        return logFailure;
+        return logFailure != null ? logFailure : watermark.failure();
     }
 
     /** Returns whether the leader no longer has the entries that this node needs. */
@@ -105,6 +119,25 @@ final class ReplicaStateMachine extends BaseStateMachine {
         Victory last = victory;
         if (last != null) {
             replica.stepDown(last.term);
+        }
+    }
+
+    @Override
+    public DataApi data() {
+        return watermark;
+    }
+
+    /** Records the term. Ratis calls this before it sends or accepts the leader's first entry. */
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        try {
+            watermark.raiseTerm(getServer()
+                    .join()
+                    .getDivision(member.getGroupId())
+                    .getInfo()
+                    .getCurrentTerm());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -144,6 +177,17 @@ final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         configurationTerm = term;
+        if (index > replica.appliedIndex() && configuration.getOldPeersCount() == 0) {
+            List<Member> members = Member.of(ProtoUtils.toRaftPeers(configuration.getPeersList()));
+            try {
+                if (!members.equals(directory.readMembership().members())) {
+                    directory.writeMembers(members);
+                }
+            } catch (TarnException e) {
+                logFailure = e;
+                throw e;
+            }
+        }
     }
 
     /** Records a victory. Ratis calls this right after it applies the configuration entry that begins the term. */

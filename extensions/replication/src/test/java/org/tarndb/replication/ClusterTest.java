@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.replication.TestCluster.assertFails;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -20,16 +21,14 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.util.TimeDuration;
-import org.apache.ratis.util.TimeoutExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
@@ -49,11 +49,12 @@ class ClusterTest {
 
     ClusterTest(@TempDir Path directory) {
         this.directory = directory;
-        this.cluster = new TestCluster(directory);
+        // The long timeout prevents unexpected elections on a busy machine.
+        this.cluster = new TestCluster(directory, "4s");
     }
 
     @AfterEach
-    void close() throws SQLException {
+    void close() throws Exception {
         cluster.close();
     }
 
@@ -266,19 +267,15 @@ class ClusterTest {
     }
 
     @Test
-    void closingReleasesTimerThreads() throws Exception {
-        // Start with new timers, which have no pending tasks of other tests.
-        RatisTimers.release();
-        CompletableFuture<Thread> timer = new CompletableFuture<>();
-        TimeoutExecutor.getInstance()
-                .onTimeout(
-                        TimeDuration.ZERO, () -> timer.complete(Thread.currentThread()), timer::completeExceptionally);
-        cluster.start("a", "ab", "");
-        cluster.stop("a");
-        cluster.await(() -> {
-            System.gc();
-            return !timer.get().isAlive();
-        });
+    void closingEndsTheNodesThreads() throws Exception {
+        cluster.startAll("z", PATIENT);
+        cluster.run("z", "CREATE TABLE t AS SELECT 1");
+        Callable<Long> threads = () -> Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().matches("tarn-replication-z|z[@-].*"))
+                .count();
+        assertNotEquals(0, threads.call());
+        cluster.stop("z");
+        cluster.await(() -> threads.call() == 0);
     }
 
     private RaftServer startEmptyPeer(String name) {
@@ -288,7 +285,7 @@ class ClusterTest {
     private RaftServer startPeer(String name, @Nullable RaftGroup group, BaseStateMachine machine) {
         ClusterOptions options = new ClusterOptions(
                 name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
-        return new NodeConfig(directory, options).startServer(directory.resolve("peer"), group, machine);
+        return new NodeConfig(FileSystem.local(), directory, options).startServer(directory.resolve("peer"), group, machine);
     }
 
     @Test
@@ -346,12 +343,13 @@ class ClusterTest {
         String id = cluster.local(survivor, "cluster_id");
         cluster.run(survivor, "BEGIN; INSERT INTO t VALUES (2)");
         String transaction = cluster.run(survivor, "SELECT tarn_transaction_id()");
-        cluster.awaitRole(survivor, lost, "FOLLOWER");
-        // The commit must start before the leader steps down, and closing a node can take longer than that.
-        Future<Void> stopped = cluster.beginStop(lost);
-        cluster.awaitRole(survivor, lost, "UNREACHABLE");
-        assertFails("08007", transaction, () -> cluster.run(survivor, "COMMIT"));
-        stopped.get();
+        // The follower still answers heartbeats, so the leader keeps its role but cannot commit.
+        try (TestDisk.Hang hang = TestDisk.hang(directory.resolve(lost))) {
+            assertFails("08007", transaction, () -> cluster.run(survivor, "COMMIT"));
+            hang.failWrites();
+            cluster.stop(lost);
+        }
+        cluster.awaitLocal(survivor, "role <> 'LEADER'");
         cluster.run(survivor, "SET statement_timeout = 200");
         assertFails("57014", "timeout", () -> cluster.run(survivor, "TABLE t"));
         cluster.run(survivor, "RESET statement_timeout; SET read_consistency = stale");

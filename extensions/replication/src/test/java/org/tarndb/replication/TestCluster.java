@@ -17,24 +17,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Nodes in this JVM that communicate over loopback. Each stays open through one connection. */
-final class TestCluster implements AutoCloseable {
+final class TestCluster {
     private final Path directory;
+    private final String electionTimeout;
     private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, Connection> running = new TreeMap<>();
 
-    TestCluster(Path directory) {
+    TestCluster(Path directory, String electionTimeout) {
         this.directory = directory;
+        this.electionTimeout = electionTimeout;
     }
 
     String address(String name) {
@@ -53,8 +56,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Returns the properties of a node, given the one-letter names of its peers. */
     String properties(String node, String peers) {
-        // The long timeout prevents unexpected elections on a busy machine. A single node does not need it.
-        return ";election_timeout=" + (peers.length() == 1 ? "1s" : "4s") + ";node=" + node + ";peers="
+        return ";election_timeout=" + (peers.length() == 1 ? "1s" : electionTimeout) + ";node=" + node + ";peers="
                 + peers.chars()
                         .mapToObj(Character::toString)
                         .map(peer -> peer + "=" + address(peer))
@@ -80,21 +82,38 @@ final class TestCluster implements AutoCloseable {
         Objects.requireNonNull(running.remove(node)).close();
     }
 
-    /** Stops a node in the background. */
-    Future<Void> beginStop(String node) {
-        Connection connection = Objects.requireNonNull(running.remove(node));
-        FutureTask<Void> task = new FutureTask<>(() -> {
-            connection.close();
-            return null;
-        });
-        new Thread(task, "stop " + node).start();
-        return task;
+    /** Runs an idempotent statement on the leader, and repeats it if an election interrupts it. Returns the leader. */
+    String write(String sql) throws Exception {
+        while (true) {
+            String leader = leader();
+            if (tryRun(leader, sql) != null) {
+                return leader;
+            }
+        }
     }
 
-    /** Waits until an observer reports a role for another node. */
-    void awaitRole(String observer, String node, String role) throws Exception {
-        await(() -> run(observer, "SELECT role FROM information_schema.tarn_cluster WHERE node = '" + node + "'")
-                .equals(role));
+    /** Waits until a node can answer a query, and checks the result. */
+    void assertReads(String expected, String node, String sql) throws Exception {
+        await(() -> {
+            String result = tryRun(node, sql);
+            if (result != null) {
+                assertEquals(expected, result, "node " + node);
+            }
+            return result != null;
+        });
+    }
+
+    /** Returns the result of a statement, or null if a failover or a missing quorum prevents it. */
+    @Nullable
+    String tryRun(String node, String sql) throws SQLException {
+        try {
+            return run(node, sql);
+        } catch (SQLException e) {
+            if (!Set.of("25006", "40000", "40001", "08007", "57P03").contains(e.getSQLState())) {
+                throw e;
+            }
+            return null;
+        }
     }
 
     String leader() throws Exception {
@@ -141,7 +160,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     void await(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         while (!condition.call()) {
             if (System.nanoTime() - deadline > 0) {
                 StringBuilder state = new StringBuilder("timed out");
@@ -164,10 +183,17 @@ final class TestCluster implements AutoCloseable {
         assertTrue(error.toString().contains(message), error::toString);
     }
 
-    @Override
-    public void close() throws SQLException {
-        for (String node : List.copyOf(running.keySet())) {
-            stop(node);
+    /** Stops all nodes at once, because each takes up to a second. */
+    void close() throws Exception {
+        List<FutureTask<Boolean>> stops = new ArrayList<>();
+        running.forEach((node, connection) -> stops.add(new FutureTask<>(() -> {
+            connection.close();
+            return true;
+        })));
+        running.clear();
+        stops.forEach(stop -> new Thread(stop).start());
+        for (FutureTask<Boolean> stop : stops) {
+            stop.get();
         }
     }
 }

@@ -27,9 +27,14 @@ import org.tarndb.storage.journal.JournalFiles;
  *   journal/         journal segments
  *   checkpoint/      manifests and runs
  *   tmp/             temporary files, deleted at startup
+ *   raft/            the log of a cluster node
+ *   damaged/         the unreadable database of a cluster node, until it has copied another node's
  * </pre>
  */
 public final class DatabaseFiles implements AutoCloseable {
+    public static final String RAFT_NAME = "raft";
+
+    private static final String DAMAGED_NAME = "damaged";
     private static final String LOCK_NAME = "tarn.lock";
     private static final String WATERMARK_NAME = "tarn.watermark";
     private static final String JOURNAL_NAME = "journal";
@@ -209,7 +214,7 @@ public final class DatabaseFiles implements AutoCloseable {
             DatabaseIdentity.read(files, directory);
             return;
         }
-        if (files.exists(directory.resolve(OpenCounter.FILE_NAME))) {
+        if (files.exists(directory.resolve(OpenCounter.FILE_NAME)) || files.exists(directory.resolve(RAFT_NAME))) {
             throw FileErrors.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
@@ -244,6 +249,44 @@ public final class DatabaseFiles implements AutoCloseable {
         UUID id = env.entropy().nextUuid();
         FileJournal.create(env, directory.resolve(JOURNAL_NAME), id, 0);
         DatabaseIdentity.create(files, directory, id);
+    }
+
+    /**
+     * Moves a cluster node's database into a subdirectory, and creates an empty one. If an earlier call has left a file
+     * there, that file is kept instead.
+     */
+    public static void setAside(Env env, Path path) {
+        FileSystem files = env.files();
+        Path directory = path.toAbsolutePath().normalize();
+        Path damaged = directory.resolve(DAMAGED_NAME);
+        try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
+            files.createDirectories(damaged);
+            // Without the identity file, the next open finds the database damaged and repeats an interrupted call.
+            for (String name : List.of(DatabaseIdentity.FILE_NAME, CHECKPOINT_NAME, JOURNAL_NAME, WATERMARK_NAME)) {
+                if (files.exists(damaged.resolve(name))) {
+                    deleteTree(files, directory.resolve(name));
+                } else if (files.exists(directory.resolve(name))) {
+                    files.rename(directory.resolve(name), damaged.resolve(name));
+                }
+                files.syncDirectory(damaged);
+                files.syncDirectory(directory);
+            }
+            create(env, directory);
+        }
+    }
+
+    /** Deletes the database that was {@linkplain #setAside set aside}, if any. */
+    public void deleteDamaged(FileSystem files) {
+        deleteTree(files, directory.resolve(DAMAGED_NAME));
+    }
+
+    private static void deleteTree(FileSystem files, Path path) {
+        if (files.isDirectory(path)) {
+            files.list(path).forEach(entry -> deleteTree(files, entry));
+            files.deleteDirectory(path);
+        } else if (files.exists(path)) {
+            files.delete(path);
+        }
     }
 
     private static void requireDirectory(FileSystem files, Path directory) {

@@ -44,7 +44,7 @@ public final class Run {
     /** Updated without synchronization, because it is only a hint. */
     private int consecutiveHits;
 
-    private volatile boolean damaged;
+    private volatile @Nullable TarnException readError;
 
     Run(RunDirectory directory, RunFile file, RunSummary summary) {
         this.directory = directory;
@@ -94,7 +94,24 @@ public final class Run {
 
     /** Returns whether a read has found corruption since the database was opened. */
     public boolean isDamaged() {
-        return damaged;
+        TarnException error = readError;
+        return error != null && error.code() == ErrorCode.FILE_CORRUPTED;
+    }
+
+    /** Returns the FILE_CORRUPTED or IO_ERROR error of an earlier read, or null. */
+    public @Nullable TarnException readError() {
+        return readError;
+    }
+
+    /** Reads the root block, which ends the file, so that {@link #readError} reports a truncated or zeroed file. */
+    public void probe() {
+        try {
+            readRoot();
+        } catch (TarnException e) {
+            if (readError == null) {
+                throw e;
+            }
+        }
     }
 
     /** Returns the number of leading runs that end before the key. The runs must be sorted and disjoint. */
@@ -226,10 +243,7 @@ public final class Run {
                     "checksum mismatch in run block");
             return PageCompressor.decompress(stored);
         } catch (TarnException e) {
-            if (e.code() == ErrorCode.FILE_CORRUPTED) {
-                damaged = true;
-            }
-            throw e;
+            throw record(e);
         } finally {
             Reference.reachabilityFence(this); // A sweep deletes the file of an unreachable run.
         }
@@ -244,8 +258,8 @@ public final class Run {
      */
     public void verify(@Nullable KeyCodec indexKey, Runnable cancellationCheck) {
         byte[] header = FileSection.encode(HEADER, NO_VALUE);
-        require(Arrays.equals(header, directory.read(file, 0, header.length)), 0, "invalid run header");
         Block root = readRoot();
+        require(Arrays.equals(header, directory.read(file, 0, header.length)), 0, "invalid run header");
         long count = 0;
         byte[] last = null;
         for (int partition = 0; partition < root.size; partition++) {
@@ -284,7 +298,15 @@ public final class Run {
 
     private void require(boolean condition, long offset, String problem) {
         if (!condition) {
-            throw FileErrors.corruptedAt(file.path, offset, problem);
+            throw record(FileErrors.corruptedAt(file.path, offset, problem));
         }
+    }
+
+    private TarnException record(TarnException error) {
+        if (error.code() == ErrorCode.FILE_CORRUPTED || (error.code() == ErrorCode.IO_ERROR && !isDamaged())) {
+            readError = error;
+            directory.hasReadErrors = true;
+        }
+        return error;
     }
 }

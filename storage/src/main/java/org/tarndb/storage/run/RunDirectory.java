@@ -39,6 +39,7 @@ public final class RunDirectory {
     final LongAdder cacheHits = new LongAdder();
     final LongAdder cacheMisses = new LongAdder();
     final LongAdder writtenBytes = new LongAdder();
+    volatile boolean hasReadErrors;
 
     private final FileSystem files;
     private final Path path;
@@ -80,6 +81,11 @@ public final class RunDirectory {
 
     public long writtenBytes() {
         return writtenBytes.sum();
+    }
+
+    /** Returns whether any run, possibly an obsolete one, has had a {@link Run#readError}. */
+    public boolean hasReadErrors() {
+        return hasReadErrors;
     }
 
     /** Returns whether an existing file is a run, and if so ensures that no new run gets its name. */

@@ -33,6 +33,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
+    private @Nullable MemoryTableLimit memoryTableLimit;
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -102,6 +103,10 @@ final class CommitOrder {
         position = applied;
     }
 
+    void setMemoryTableLimit(MemoryTableLimit limit) {
+        memoryTableLimit = limit;
+    }
+
     Limbo limbo() {
         return limbo;
     }
@@ -111,6 +116,9 @@ final class CommitOrder {
             Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines, boolean deferred) {
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
+        if (memoryTableLimit != null && !preparation.isLocal()) {
+            memoryTableLimit.check(before, changed, preparation.writeSet());
+        }
         DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCsn(++lastCsn);
         JournalRecord record = journal != null ? preparation.record() : null;
         PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, deadlines);

@@ -283,6 +283,11 @@ public final class CommitPipeline implements Journal.Listener {
         roleListeners.add(listener);
     }
 
+    /** Makes commits fail with OUT_OF_MEMORY if they grow the memory tables beyond a total heap size. */
+    public void limitMemoryTables(long limitBytes) {
+        underLatch(() -> order.setMemoryTableLimit(new MemoryTableLimit(limitBytes)));
+    }
+
     /** Starts accepting commits. The caller must have applied all committed records. */
     public void promote(long epoch) {
         underLatch(() -> {

@@ -6,7 +6,9 @@ import java.util.List;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
@@ -49,6 +51,34 @@ public record RecoveredDatabase(
                     StoreMaintenance opened = maintenance) {
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Opens the directory of a node that has run in a cluster, and must therefore have a checkpoint.
+     *
+     * @param replaceable whether to replace a damaged database with an empty one, because other nodes have a copy
+     */
+    public static RecoveredDatabase openMember(Env env, Path directory, StorageOptions options, boolean replaceable) {
+        try {
+            RecoveredDatabase stored = open(env, directory, options);
+            if (stored.recovered.state().position() == null) {
+                stored.close();
+                throw FileErrors.corrupted("checkpoint of cluster member \"" + directory + "\" is missing");
+            }
+            return stored;
+        } catch (TarnException e) {
+            if (!replaceable || e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            DatabaseFiles.setAside(env, directory);
+            RecoveredDatabase empty = open(env, directory, options);
+            return new RecoveredDatabase(
+                    empty.files,
+                    empty.checkpoints,
+                    empty.maintenance,
+                    empty.recovered,
+                    List.of(e.primaryMessage() + "; copying the database from another node"));
         }
     }
 

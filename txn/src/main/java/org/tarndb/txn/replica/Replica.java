@@ -3,6 +3,7 @@ package org.tarndb.txn.replica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,7 +15,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.run.Run;
+import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
@@ -47,6 +51,9 @@ public final class Replica {
 
     private volatile @Nullable TarnException failure;
 
+    /** The read error of a run that has interrupted {@link #apply}, which cannot continue until {@link #install}. */
+    private volatile @Nullable TarnException applyDamage;
+
     /** The last term in which this node can no longer start leading. Guarded by the commit latch. */
     private long spentTerm;
 
@@ -62,6 +69,7 @@ public final class Replica {
 
         this.applied = pipeline.position();
         pipeline.stepDown(followerError(null));
+        pipeline.limitMemoryTables(context.memory.limitBytes());
     }
 
     /** Returns the position that a checkpoint would record now, or null if the node belongs to no cluster yet. */
@@ -96,6 +104,35 @@ public final class Replica {
         return failure;
     }
 
+    /** Returns the read error of a run that the database still needs, or null. {@link #install} repairs the damage. */
+    public @Nullable TarnException damage() {
+        TarnException error = applyDamage;
+        if (error != null || !context.stores.directory().hasReadErrors()) {
+            return error;
+        }
+        return runs().stream()
+                .map(Run::readError)
+                .filter(Objects::nonNull)
+                .findAny()
+                .orElse(null);
+    }
+
+    /** Reads one block of each run, so that {@link #damage} reports truncated and zeroed files. */
+    public void probeRuns() {
+        try (Pin pin = context.stores.pin()) {
+            runs().forEach(Run::probe);
+        }
+    }
+
+    private Set<Run> runs() {
+        return StoreTransitions.reachableRuns(NamedStore.storesOf(List.of(pipeline.confirmed())));
+    }
+
+    /** Returns the error of the most recent checkpoint, dump or compaction, or null if it succeeded. */
+    public @Nullable TarnException checkpointError() {
+        return checkpointer.lastError();
+    }
+
     /** Returns the next entry to append, or null. One thread must call this and append the entries in order. */
     public @Nullable Proposal nextEntry() {
         SendQueue queue = journal.queue();
@@ -116,10 +153,12 @@ public final class Replica {
      * Applies a committed entry, in log order. Entries that were applied before are skipped.
      *
      * @param content the bytes of a {@link Proposal}, or null for an entry that the log created itself
-     * @throws TarnException if the entry cannot be applied, which stops the node without applying any part of it
+     * @throws TarnException if the entry cannot be applied, in which case no part of it is; this stops the node, unless
+     *     the cause is {@link #damage}
      */
     public void apply(long term, long index, byte @Nullable [] content) {
         throwIfFailed();
+        throwIfPresent(applyDamage);
         LogPosition previous = Objects.requireNonNull(applied);
         if (index <= previous.index()) {
             return;
@@ -144,6 +183,8 @@ public final class Replica {
             applied = position;
             context.afterCommit();
         } catch (RuntimeException | Error e) {
+            applyDamage = damage();
+            throwIfPresent(applyDamage);
             fail(e);
             throwIfFailed();
         }
@@ -282,7 +323,10 @@ public final class Replica {
 
     /** Throws NODE_STOPPED if the node has {@linkplain #fail failed}. */
     public void throwIfFailed() {
-        TarnException error = failure;
+        throwIfPresent(failure);
+    }
+
+    private static void throwIfPresent(@Nullable TarnException error) {
         if (error != null) {
             throw error.wrap(error.code(), error.primaryMessage());
         }
@@ -306,8 +350,9 @@ public final class Replica {
         applied = first;
     }
 
-    /** Starts copying the confirmed state to another node. The caller must close the result. */
+    /** Starts copying the confirmed state to another node, or throws the {@link #damage}. The caller must close the result. */
     public StateTransfer export() {
+        throwIfPresent(damage());
         Pin pin = context.stores.pin();
         return new StateTransfer(pipeline.confirmedState(), pin);
     }
@@ -331,13 +376,15 @@ public final class Replica {
                     pipeline.install(state);
                 });
                 applied = position;
+                applyDamage = null;
             }
         }
     }
 
-    /** Writes a checkpoint and waits until it is durable. */
+    /** Writes a checkpoint, waits until it is durable, and deletes any damaged database that it replaces. */
     public void checkpoint() {
         checkpointer.checkpoint();
+        files.deleteDamaged(context.env.files());
     }
 
     /** Gives the prepared commits time to finish, and leaves the cluster. Writes must already be rejected. */

@@ -27,6 +27,14 @@ public interface ReplicatedLog extends Peers, AutoCloseable {
                 .create(databaseDirectory, options);
     }
 
+    /**
+     * Returns the number of nodes that have a copy of the database according to the log's files, including this one, or
+     * 0 if this node has not run in a cluster. May be called before {@link #start}.
+     */
+    default int storedMemberCount() {
+        return 0;
+    }
+
     /** Starts driving the replica. Does not wait for a leader. */
     void start(Replica replica);
 

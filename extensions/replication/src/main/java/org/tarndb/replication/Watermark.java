@@ -1,0 +1,150 @@
+package org.tarndb.replication;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * The hooks that make a running server's term and last index durable before another node can rely on them. After a
+ * failed write, all later ones fail too. Thread-safe.
+ */
+final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCloseable {
+    /**
+     * The content of the watermark file.
+     *
+     * @param term the highest term in which the node has voted or recognized a leader
+     * @param index the last log entry that the node may have acknowledged
+     */
+    record Value(long term, long index) {}
+
+    private final LogDirectory directory;
+
+    @GuardedBy("this")
+    private Value value;
+
+    /** The first removed index of each truncation that is queued behind earlier appends. */
+    @GuardedBy("this")
+    private final Queue<Long> truncations = new ArrayDeque<>();
+
+    /** The open segment, if its name is known to be durable. Confined to the thread that writes the log. */
+    private @Nullable Path syncedSegment;
+
+    private volatile @Nullable TarnException failure;
+
+    Watermark(LogDirectory directory) {
+        this.directory = directory;
+        this.value = directory.readWatermark();
+    }
+
+    @Nullable
+    TarnException failure() {
+        return failure;
+    }
+
+    synchronized void raiseTerm(long term) {
+        if (term > value.term) {
+            write(new Value(term, value.index));
+        }
+    }
+
+    /** Writes the current value again, to test the disk. */
+    synchronized void rewrite() {
+        write(value);
+    }
+
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        return afterLogOperation(() -> {
+            if (syncedSegment == null || !directory.exists(syncedSegment)) {
+                syncedSegment = directory.syncSegmentNames();
+            }
+            synchronized (this) {
+                write(new Value(value.term, truncations.stream().reduce(index + 1, Math::min) - 1));
+            }
+        });
+    }
+
+    @Override
+    public synchronized CompletableFuture<Void> truncate(long firstIndex) {
+        truncations.add(firstIndex);
+        write(new Value(value.term, Math.min(value.index, firstIndex - 1)));
+        return afterLogOperation(() -> {
+            syncedSegment = directory.syncSegmentNames();
+            synchronized (this) {
+                truncations.remove();
+            }
+        });
+    }
+
+    /**
+     * Returns a future whose {@code get} runs an action. Ratis has no callback between a log operation and its
+     * acknowledgment, but that is when its writer thread waits for the future of the operation's hook.
+     */
+    private CompletableFuture<Void> afterLogOperation(Runnable action) {
+        return new CompletableFuture<>() {
+            @Override
+            public Void get() throws InterruptedException, ExecutionException {
+                try {
+                    action.run();
+                    complete(null);
+                } catch (TarnException e) {
+                    failure = e;
+                    completeExceptionally(e);
+                }
+                return super.get();
+            }
+        };
+    }
+
+    /** Delays a vote until its term is durable. */
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        return next.startCall(
+                new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
+                    @Override
+                    public void sendMessage(R message) {
+                        if (message instanceof RequestVoteReplyProto vote
+                                && vote.getServerReply().getSuccess()) {
+                            raiseTerm(vote.getTerm());
+                        }
+                        super.sendMessage(message);
+                    }
+                },
+                headers);
+    }
+
+    @GuardedBy("this")
+    private void write(Value next) {
+        TarnException earlier = failure;
+        if (earlier != null) {
+            throw earlier.wrap(earlier.code(), earlier.primaryMessage());
+        }
+        try {
+            directory.overwriteWatermark(next);
+            value = next;
+        } catch (TarnException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /** Waits for a write in progress and rejects later ones, which would interfere with the next server. */
+    @Override
+    public synchronized void close() {
+        failure = new TarnException(ErrorCode.DATABASE_CLOSED, "log is closed");
+    }
+}

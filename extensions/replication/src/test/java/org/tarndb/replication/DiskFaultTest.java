@@ -1,0 +1,318 @@
+package org.tarndb.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.replication.TestCluster.assertFails;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.txn.cluster.ClusterOptions;
+import org.tarndb.txn.commit.LogPosition;
+
+/** Damages the files of real nodes. The tests hold whichever node leads, and however often the leader changes. */
+@Timeout(600)
+class DiskFaultTest {
+    private static final List<String> NODES = List.of("a", "b", "c");
+    private static final String OPTIONS = ";cache_size=1kB";
+    private static final String COUNT = "SELECT count(v) FROM t";
+
+    private final Path directory;
+    private final TestCluster cluster;
+
+    DiskFaultTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.cluster = new TestCluster(directory, "600ms");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        TestDisk.BEFORE_WRITE.clear();
+        cluster.close();
+    }
+
+    /** Starts three nodes, each with a run of 1000 rows. */
+    private void startWithRows() throws Exception {
+        cluster.startAll("abc", OPTIONS);
+        cluster.write("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v text) WITH (engine = lsm)");
+        insertUpTo(1000);
+        assertRows(1000);
+        for (String node : NODES) {
+            cluster.run(node, "CHECKPOINT");
+        }
+    }
+
+    private String insertUpTo(int id) throws Exception {
+        return cluster.write(
+                "INSERT INTO t SELECT n, md5(n::text) FROM generate_series(1, " + id + ") n ON CONFLICT DO NOTHING");
+    }
+
+    private void assertRows(int count) throws Exception {
+        for (String node : NODES) {
+            cluster.assertReads("" + count, node, COUNT);
+        }
+    }
+
+    private void start(String node) throws SQLException {
+        cluster.start(node, "abc", OPTIONS);
+    }
+
+    /** Returns the last of a node's files whose name matches. */
+    private Path file(String node, String pattern) throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve(node))) {
+            return Collections.max(files.filter(
+                            file -> file.getFileName().toString().matches(pattern))
+                    .toList());
+        }
+    }
+
+    /** Stops a node and restores the checkpoint that it had before, so that it depends on its log. */
+    private void crash(String node) throws Exception {
+        Path manifest = file(node, ".*\\.manifest");
+        byte[] bytes = Files.readAllBytes(manifest);
+        cluster.stop(node);
+        Files.delete(file(node, ".*\\.manifest"));
+        Files.write(manifest, bytes);
+    }
+
+    private boolean requestVote(String voter, String candidate, long term) throws SQLException {
+        RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(cluster.local(voter, "cluster_id")));
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        "127.0.0.1", Member.parseAddress(cluster.address(voter)).getPort())
+                .usePlaintext()
+                .build();
+        try {
+            return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                    .requestVote(RequestVoteRequestProto.newBuilder()
+                            .setServerRequest(RaftRpcRequestProto.newBuilder()
+                                    .setRequestorId(ByteString.copyFromUtf8(candidate))
+                                    .setReplyId(ByteString.copyFromUtf8(voter))
+                                    .setRaftGroupId(
+                                            RaftGroupIdProto.newBuilder().setId(group.toByteString())))
+                            .setCandidateTerm(term)
+                            .setCandidateLastEntry(TermIndex.valueOf(term, 1).toProto())
+                            .build())
+                    .getServerReply()
+                    .getSuccess();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void nodeWithShortenedLogDoesNotVoteUntilItHasCaughtUp() throws Exception {
+        startWithRows();
+        cluster.stop("c");
+        insertUpTo(1010);
+        crash("b");
+        crash("a");
+        Files.write(file("b", "log_inprogress_.*"), new byte[0]);
+        start("b");
+        start("c");
+        cluster.awaitLocal("b", "role = 'JOINING' AND error LIKE '%was acknowledged; could not reach node \"a\"%'");
+        assertThrows(StatusRuntimeException.class, () -> requestVote("b", "c", 100));
+        start("a");
+        assertRows(1010);
+    }
+
+    @Test
+    void nodesRestartAfterPowerLossWithoutForgettingAVote() throws Exception {
+        startWithRows();
+        insertUpTo(1010);
+        crash("a");
+        crash("b");
+        assertTrue(requestVote("c", "a", 100));
+        crash("c");
+        byte[] torn = new byte[5000];
+        Arrays.fill(torn, 0, 2000, (byte) 'x');
+        for (String node : NODES) {
+            Files.write(file(node, "log_inprogress_.*"), torn, StandardOpenOption.APPEND);
+            Files.writeString(file(node, "raft-meta"), "term=1\nvotedFor=\n");
+        }
+        start("c");
+        assertFalse(requestVote("c", "b", 100));
+        start("b");
+        insertUpTo(1020);
+        start("a");
+        assertRows(1020);
+    }
+
+    @Test
+    void nodeRepairsTruncatedZeroedAndMissingFiles() throws Exception {
+        startWithRows();
+        List<String> patterns =
+                List.of("watermark", ".*\\.run", ".*\\.manifest", "tarn.identity", "membership", ".*\\.run");
+        for (int i = 0; i < patterns.size(); i++) {
+            String node = cluster.followers().get(0);
+            cluster.stop(node);
+            Path file = file(node, patterns.get(i));
+            switch (i % 3) {
+                case 0 -> Files.write(file, new byte[(int) Files.size(file)]);
+                case 1 -> Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 30));
+                default -> Files.delete(file);
+            }
+            insertUpTo(1001 + i);
+            start(node);
+            assertRows(1001 + i);
+            assertFalse(Files.exists(directory.resolve(node).resolve("damaged")));
+        }
+    }
+
+    private void damageRun(String node) throws IOException {
+        try (RandomAccessFile run = new RandomAccessFile(file(node, ".*\\.run").toFile(), "rw")) {
+            run.seek(100);
+            run.write(new byte[100]);
+        }
+    }
+
+    @Test
+    void nodeWithDamagedRunRepairsItselfWhileRunning() throws Exception {
+        startWithRows();
+        String leader = cluster.leader();
+        damageRun(leader);
+        cluster.run(leader, "SET read_consistency = stale");
+        assertFails("XX001", "checksum mismatch", () -> cluster.run(leader, COUNT));
+        cluster.run(leader, "RESET read_consistency");
+        awaitRepair(leader);
+
+        // As a follower, the node finds the damage when it applies an entry.
+        damageRun(leader);
+        cluster.write("DELETE FROM t WHERE id = 1");
+        insertUpTo(1000);
+        awaitRepair(leader);
+        assertRows(1000);
+    }
+
+    private void awaitRepair(String node) throws Exception {
+        cluster.await(() -> {
+            try {
+                return "1000".equals(cluster.tryRun(node, COUNT));
+            } catch (SQLException e) {
+                assertEquals("XX001", e.getSQLState());
+                return false;
+            }
+        });
+    }
+
+    @Test
+    void leaderWithHungDiskIsReplaced() throws Exception {
+        startWithRows();
+        String hung = cluster.leader();
+        try (TestDisk.Hang hang = TestDisk.hang(directory.resolve(hung))) {
+            assertNotEquals(hung, insertUpTo(1010));
+            cluster.awaitLocal(hung, "coalesce(error, '') LIKE '%disk has not completed'");
+        }
+        assertRows(1010);
+    }
+
+    @Test
+    void laggingNodeCopiesFromALeaderThatCannotCommitWithoutIt() throws Exception {
+        startWithRows();
+        cluster.stop("c");
+        for (int i = 0; i < 2; i++) {
+            cluster.write("UPDATE t SET v = repeat('x', 3000)");
+            cluster.assertReads("1000", "a", COUNT);
+            cluster.run("a", "CHECKPOINT");
+        }
+        cluster.await(() -> {
+            cluster.write("UPDATE t SET v = '' WHERE id = 1");
+            cluster.run("a", "CHECKPOINT");
+            return Stream.of(file("a", "current").toFile().list())
+                            .filter(name -> name.startsWith("log_"))
+                            .count()
+                    == 1;
+        });
+        cluster.stop("b");
+        cluster.stop("a");
+        start("a");
+        start("c");
+        insertUpTo(1010);
+        cluster.assertReads("1010", "c", COUNT);
+    }
+
+    @Test
+    void onlyMemberReportsDamageAndKeepsItsFiles() throws Exception {
+        cluster.startAll("a", "");
+        UUID id = UUID.fromString(cluster.local("a", "cluster_id"));
+        LogDirectory log = new LogDirectory(
+                new NodeConfig(
+                        FileSystem.local(),
+                        directory.resolve("a"),
+                        new ClusterOptions("a", "a=127.0.0.1:1", "", "", Duration.ofSeconds(1), "", "", "", "")),
+                id);
+        List<Long> written = new CopyOnWriteArrayList<>();
+        TestDisk.BEFORE_WRITE.put(
+                directory.resolve("a"),
+                () -> written.add(log.readLog(new LogPosition(id, id, 0, 0, 1)).lastIndex()));
+        cluster.run("a", "CREATE TABLE t AS SELECT 1 AS v");
+        // Ratis must have written the entry before the watermark claims it.
+        assertTrue(written.contains(log.readWatermark().index()), written::toString);
+        cluster.run("a", "INSERT INTO t VALUES (2)");
+        crash("a");
+
+        Path manifest = file("a", ".*\\.manifest");
+        Path moved = Files.move(manifest, directory.resolve("manifest"));
+        assertFails("XX001", "is missing", () -> cluster.start("a", "a", ""));
+        Files.move(moved, manifest);
+        Path segment = file("a", "log_inprogress_.*");
+        Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), (int) Files.size(segment) - 1));
+        assertFails("XX001", "was acknowledged", () -> cluster.start("a", "a", ""));
+        cluster.start("a", "a", ";recover_cluster=" + id);
+        cluster.assertReads("1", "a", "TABLE t");
+    }
+
+    @Test
+    void fullMemoryTablesRejectWritesBeforeTheLog() throws Exception {
+        cluster.startAll("a", ";memory_limit=4MB;limbo_timeout=60s");
+        cluster.run("a", "CREATE TABLE m (id serial PRIMARY KEY, v text) WITH (engine = memory)");
+        assertFails("53200", "memory tables", () -> {
+            for (int i = 0; i < 9; i++) {
+                cluster.run("a", "INSERT INTO m (v) SELECT repeat('x', 1000) FROM generate_series(1, 500)");
+            }
+        });
+        cluster.run("a", "CREATE TABLE l (id int, v text) WITH (engine = lsm); INSERT INTO l TABLE m LIMIT 1000");
+        cluster.run("a", "CREATE TABLE other (id int, v text) WITH (engine = memory)");
+        String csn = cluster.local("a", "csn");
+        for (String sql : List.of(
+                "UPDATE m SET v = v || v WHERE id <= 1000",
+                "INSERT INTO other TABLE l",
+                "ALTER TABLE l SET (engine = memory)",
+                "CREATE INDEX ON m (v) ONLINE")) {
+            assertFails("53200", "memory tables", () -> cluster.run("a", sql));
+        }
+        assertEquals(csn, cluster.local("a", "csn"));
+
+        cluster.stop("a");
+        cluster.startAll("a", ";memory_limit=1MB;limbo_timeout=60s");
+        cluster.run("a", "DELETE FROM m WHERE id < 10; INSERT INTO l VALUES (0, ''); DROP TABLE m");
+        cluster.run("a", "INSERT INTO other VALUES (0, '')");
+    }
+}

@@ -1,0 +1,59 @@
+package org.tarndb.replication;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.cluster.ClusterOptions;
+import org.tarndb.txn.replica.ReplicatedLog;
+
+/** The provider that tests load. Its nodes run a hook before they overwrite a file, such as their watermark. */
+public final class TestDisk implements ReplicatedLog.Provider {
+    /** The hooks by database directory. */
+    static final Map<Path, Runnable> BEFORE_WRITE = new ConcurrentHashMap<>();
+
+    /** A disk whose writes block until it is closed. */
+    record Hang(Path database, CompletableFuture<Boolean> succeeds) implements AutoCloseable {
+        void failWrites() {
+            succeeds.complete(false);
+        }
+
+        @Override
+        public void close() {
+            BEFORE_WRITE.remove(database);
+            succeeds.complete(true);
+        }
+    }
+
+    static Hang hang(Path database) {
+        Hang hang = new Hang(database, new CompletableFuture<>());
+        BEFORE_WRITE.put(database, () -> {
+            if (!hang.succeeds.join()) {
+                throw new TarnException(ErrorCode.IO_ERROR, "injected failure");
+            }
+        });
+        return hang;
+    }
+
+    @Override
+    public ReplicatedLog create(Path database, ClusterOptions options) {
+        new RatisProvider(); // Silences gRPC.
+        FileSystem files = (FileSystem) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("open") && arguments[1] == FileSystem.OpenMode.READ_WRITE) {
+                        BEFORE_WRITE.getOrDefault(database, () -> {}).run();
+                    }
+                    try {
+                        return method.invoke(FileSystem.local(), arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
+                });
+        return new RatisLog(new NodeConfig(files, database, options));
+    }
+}
