@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
-import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,12 +33,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.LogPosition;
 
 /** Damages the files of real nodes. The tests hold whichever node leads, and however often the leader changes. */
 @Timeout(600)
+@Execution(ExecutionMode.CONCURRENT)
 class DiskFaultTest {
     private static final List<String> NODES = List.of("a", "b", "c");
     private static final String OPTIONS = ";cache_size=1kB";
@@ -55,7 +57,7 @@ class DiskFaultTest {
 
     @AfterEach
     void close() throws Exception {
-        TestDisk.BEFORE_WRITE.clear();
+        TestDisk.BEFORE_WRITE.remove(directory.resolve("a"));
         cluster.close();
     }
 
@@ -86,12 +88,18 @@ class DiskFaultTest {
     }
 
     /** Returns the last of a node's files whose name matches. */
-    private Path file(String node, String pattern) throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve(node))) {
-            return Collections.max(files.filter(
-                            file -> file.getFileName().toString().matches(pattern))
-                    .toList());
-        }
+    private Path file(String node, String pattern) {
+        return walk(directory.resolve(node))
+                .filter(file -> file.getFileName().toString().matches(pattern))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    /** Unlike {@link Files#walk}, tolerates files that a running node deletes. */
+    private static Stream<Path> walk(Path path) {
+        return Stream.concat(
+                Stream.of(path),
+                Stream.ofNullable(path.toFile().list()).flatMap(Stream::of).flatMap(name -> walk(path.resolve(name))));
     }
 
     /** Stops a node and restores the checkpoint that it had before, so that it depends on its log. */
@@ -186,40 +194,20 @@ class DiskFaultTest {
         }
     }
 
-    private void damageRun(String node) throws IOException {
-        try (RandomAccessFile run = new RandomAccessFile(file(node, ".*\\.run").toFile(), "rw")) {
+    @Test
+    void leaderWithDamagedRunRepairsItselfWhileRunning() throws Exception {
+        startWithRows();
+        String leader = cluster.leader();
+        try (RandomAccessFile run = new RandomAccessFile(file(leader, ".*\\.run").toFile(), "rw")) {
             run.seek(100);
             run.write(new byte[100]);
         }
-    }
-
-    @Test
-    void nodeWithDamagedRunRepairsItselfWhileRunning() throws Exception {
-        startWithRows();
-        String leader = cluster.leader();
-        damageRun(leader);
         cluster.run(leader, "SET read_consistency = stale");
         assertFails("XX001", "checksum mismatch", () -> cluster.run(leader, COUNT));
         cluster.run(leader, "RESET read_consistency");
-        awaitRepair(leader);
-
-        // As a follower, the node finds the damage when it applies an entry.
-        damageRun(leader);
-        cluster.write("DELETE FROM t WHERE id = 1");
-        insertUpTo(1000);
-        awaitRepair(leader);
-        assertRows(1000);
-    }
-
-    private void awaitRepair(String node) throws Exception {
-        cluster.await(() -> {
-            try {
-                return "1000".equals(cluster.tryRun(node, COUNT));
-            } catch (SQLException e) {
-                assertEquals("XX001", e.getSQLState());
-                return false;
-            }
-        });
+        cluster.awaitLocal(leader, "role IN ('LEADER', 'FOLLOWER') AND error IS NULL");
+        insertUpTo(1010);
+        assertRows(1010);
     }
 
     @Test

@@ -10,7 +10,9 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ public final class LocalNode implements Endpoint {
     private final int clientPort = LocalCluster.freePort();
     private final int peerPort = LocalCluster.freePort();
     private final List<String> jvmOptions;
+    private final Map<String, String> environment = new HashMap<>();
     private volatile @Nullable Process process;
     private @Nullable Connection monitor;
 
@@ -62,6 +65,11 @@ public final class LocalNode implements Endpoint {
         jvmOptions.addAll(List.of(options));
     }
 
+    /** Adds environment variables for later starts. */
+    void addEnvironment(Map<String, String> variables) {
+        environment.putAll(variables);
+    }
+
     /** Returns a URL that runs this node in the calling JVM instead of in a process. */
     public String embeddedUrl() {
         return "jdbc:tarn:" + database() + ";node=" + name + ";peers=" + cluster.peers();
@@ -91,6 +99,7 @@ public final class LocalNode implements Endpoint {
                         "--port=" + clientPort,
                         "--node=" + name,
                         "--peers=" + cluster.peers()));
+        builder.environment().putAll(environment);
         builder.environment().put("TARN_PASSWORD", cluster.password());
         process = builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile().toFile()))

@@ -33,6 +33,7 @@ final class Clients implements AutoCloseable {
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
     private volatile @Nullable Throwable failure;
     private volatile boolean closed;
+    private volatile boolean damageExpected;
 
     @FunctionalInterface
     interface Action {
@@ -59,7 +60,9 @@ final class Clients implements AutoCloseable {
             action.run();
         } catch (SQLException e) {
             counts.merge(String.valueOf(e.getSQLState()), 1, Integer::sum);
-            if (!Writers.isFailover(e) && !EXPECTED.contains(String.valueOf(e.getSQLState()))) {
+            if (!Writers.isFailover(e)
+                    && !EXPECTED.contains(String.valueOf(e.getSQLState()))
+                    && !(damageExpected && "XX001".equals(e.getSQLState()))) {
                 failure = e;
             }
         } catch (Exception | AssertionError e) {
@@ -148,6 +151,11 @@ final class Clients implements AutoCloseable {
         } finally {
             running.writeLock().unlock();
         }
+    }
+
+    /** Sets whether a statement may fail because it reads a damaged file. */
+    void expectDamage(boolean expected) {
+        damageExpected = expected;
     }
 
     void assertNoFailure() {

@@ -31,7 +31,7 @@ import org.tarndb.cli.cluster.Nemesis.Fault;
 class FaultToleranceTest {
     /** The first rounds, which all hit the leader. Later rounds are random. */
     private static final List<Fault> SHORT_RUN =
-            List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.KILL, Fault.REPLACE);
+            List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE);
 
     private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
 
@@ -57,6 +57,7 @@ class FaultToleranceTest {
         System.out.println("Seed " + seed + ", nodes in " + directory);
         try (LocalCluster cluster = cluster(directory);
                 Network network = new Network(cluster)) {
+            Disk.install(cluster, directory);
             ListAppend lists = start(cluster);
             try (Clients clients = new Clients(cluster, lists, random)) {
                 Nemesis nemesis = new Nemesis(cluster, network, clients, random);
