@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -396,6 +397,43 @@ class ReplicationTest {
         assertEquals(
                 ErrorCode.VERSION_NOT_AVAILABLE,
                 assertThrows(TarnException.class, () -> history.atCsn(csn - 1)).code());
+    }
+
+    @Test
+    void damagedRunSuspendsFollowerUntilItHasCopiedTheDatabase() {
+        StorageOptions uncached = new StorageOptions(TableEngine.LSM, 1, 1);
+        try (SimulatedCluster lsm =
+                new SimulatedCluster(DatabaseOptions.defaults().withStorage(uncached), BuildOptions.DEFAULT)) {
+            lsm.write((db, transaction) -> transaction.execute(
+                    "CREATE INDEX",
+                    Cancellation.never(),
+                    scope -> scope.schema().createIndex(db.table(), TestDatabase.indexOnB("I", false))));
+            lsm.write((db, transaction) -> db.insert(transaction, 1, 1L));
+            Node follower = lsm.nodes.get(1);
+            follower.run(follower.db.database::dump);
+            follower.files.allFiles().stream()
+                    .filter(file -> file.toString().endsWith(".run"))
+                    .forEach(file -> follower.files.setContents(file, new byte[follower.files.contents(file).length]));
+            assertNull(follower.replica().damage());
+
+            Commit commit = lsm.leader().prepare((db, transaction) -> db.update(transaction, 1, 2L));
+            lsm.append();
+            lsm.commit();
+            lsm.leader().catchUp();
+            commit.call().result();
+            assertThrows(Throwable.class, follower::catchUp);
+            assertNull(follower.replica().failure());
+            assertEquals(
+                    ErrorCode.FILE_CORRUPTED,
+                    assertThrows(TarnException.class, follower.replica()::export).code());
+
+            follower.run(() -> follower.copyFrom(lsm.leader(), chunk -> chunk));
+            assertNull(follower.replica().damage());
+            follower.run(follower.replica()::checkpoint);
+            lsm.crash(1, 1);
+            lsm.write((db, transaction) -> db.insert(transaction, 3, 4L));
+            lsm.assertRows(Map.of(1L, 2L, 3L, 4L));
+        }
     }
 
     @Test

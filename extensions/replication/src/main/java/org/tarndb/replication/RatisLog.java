@@ -12,6 +12,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.IOUtils;
@@ -189,6 +191,7 @@ final class RatisLog implements ReplicatedLog {
         if (damage() == null || bootstrap.isAlone()) {
             List<Member> members = directory.readMembership().members();
             members.forEach(member -> config.requireSecure(member.address()));
+            replica().deleteDamagedFiles();
             stopNode(problem);
             node = new RaftNode(context(), checkpoint, directory, members);
         }
@@ -202,11 +205,10 @@ final class RatisLog implements ReplicatedLog {
     /** Returns why no Raft server is running, starting with any damage. */
     private String describeProblem() {
         TarnException damage = damage();
-        String cause = damage == null ? "" : damage.primaryMessage();
-        String reason = problem;
-        return cause.isEmpty() || reason.isEmpty() || cause.equals(reason)
-                ? cause.isEmpty() ? reason : cause
-                : cause + "; " + reason;
+        return Stream.of(damage == null ? "" : damage.primaryMessage(), problem)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     private void stopNode(String reason) {

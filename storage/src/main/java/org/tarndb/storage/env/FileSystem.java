@@ -63,7 +63,10 @@ public interface FileSystem {
     /** Deletes an empty directory. Does not sync the parent. */
     void deleteDirectory(Path directory);
 
-    /** Atomically renames a file within its directory, replacing the target if it exists. */
+    /**
+     * Atomically renames a file within its directory, replacing the target if it exists. The {@link #local} file system
+     * can also move a file or directory within its volume.
+     */
     void rename(Path from, Path to);
 
     /**

@@ -33,7 +33,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
-    private @Nullable MemoryTableLimit memoryTableLimit;
+    private CommitPipeline.Limit limit = (before, after, rows) -> {};
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -103,8 +103,8 @@ final class CommitOrder {
         position = applied;
     }
 
-    void setMemoryTableLimit(MemoryTableLimit limit) {
-        memoryTableLimit = limit;
+    void setLimit(CommitPipeline.Limit newLimit) {
+        limit = newLimit;
     }
 
     Limbo limbo() {
@@ -116,8 +116,8 @@ final class CommitOrder {
             Preparation preparation, KeyGuard guard, long nowNanos, LongUnaryOperator deadlines, boolean deferred) {
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
-        if (memoryTableLimit != null && !preparation.isLocal()) {
-            memoryTableLimit.check(before, changed, preparation.writeSet());
+        if (!preparation.isLocal()) {
+            limit.check(before, changed, preparation.writeSet());
         }
         DatabaseVersion version = preparation.isLocal() ? changed.withCsnsOf(before) : changed.withCsn(++lastCsn);
         JournalRecord record = journal != null ? preparation.record() : null;

@@ -32,6 +32,7 @@ import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The total order of commits: the confirmed version, the tip, and the limbo between them. See the package documentation
@@ -283,9 +284,13 @@ public final class CommitPipeline implements Journal.Listener {
         roleListeners.add(listener);
     }
 
-    /** Makes commits fail with OUT_OF_MEMORY if they grow the memory tables beyond a total heap size. */
-    public void limitMemoryTables(long limitBytes) {
-        underLatch(() -> order.setMemoryTableLimit(new MemoryTableLimit(limitBytes)));
+    /** A check that runs under the latch before a commit enters the limbo, and rejects it by throwing. */
+    public interface Limit {
+        void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows);
+    }
+
+    public void setLimit(Limit limit) {
+        underLatch(() -> order.setLimit(limit));
     }
 
     /** Starts accepting commits. The caller must have applied all committed records. */

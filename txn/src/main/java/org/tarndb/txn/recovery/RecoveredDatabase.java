@@ -62,11 +62,11 @@ public record RecoveredDatabase(
     public static RecoveredDatabase openMember(Env env, Path directory, StorageOptions options, boolean replaceable) {
         try {
             RecoveredDatabase stored = open(env, directory, options);
-            if (stored.recovered.state().position() == null) {
-                stored.close();
-                throw FileErrors.corrupted("checkpoint of cluster member \"" + directory + "\" is missing");
+            if (stored.recovered.state().position() != null) {
+                return stored;
             }
-            return stored;
+            stored.close();
+            throw FileErrors.corrupted("checkpoint of cluster member \"" + directory + "\" is missing");
         } catch (TarnException e) {
             if (!replaceable || e.code() != ErrorCode.FILE_CORRUPTED) {
                 throw e;

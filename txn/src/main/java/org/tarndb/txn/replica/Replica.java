@@ -69,7 +69,7 @@ public final class Replica {
 
         this.applied = pipeline.position();
         pipeline.stepDown(followerError(null));
-        pipeline.limitMemoryTables(context.memory.limitBytes());
+        pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
     }
 
     /** Returns the position that a checkpoint would record now, or null if the node belongs to no cluster yet. */
@@ -350,7 +350,7 @@ public final class Replica {
         applied = first;
     }
 
-    /** Starts copying the confirmed state to another node, or throws the {@link #damage}. The caller must close the result. */
+    /** Starts copying the confirmed state to another node. The caller must close the result. Throws any {@link #damage}. */
     public StateTransfer export() {
         throwIfPresent(damage());
         Pin pin = context.stores.pin();
@@ -381,9 +381,13 @@ public final class Replica {
         }
     }
 
-    /** Writes a checkpoint, waits until it is durable, and deletes any damaged database that it replaces. */
+    /** Writes a checkpoint and waits until it is durable. */
     public void checkpoint() {
         checkpointer.checkpoint();
+    }
+
+    /** Deletes the damaged database that opening has set aside, if any. Call once its replacement is durable. */
+    public void deleteDamagedFiles() {
         files.deleteDamaged(context.env.files());
     }
 

@@ -1,4 +1,4 @@
-package org.tarndb.txn.commit;
+package org.tarndb.txn.replica;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
@@ -9,13 +9,15 @@ import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.view.WriteSet;
 
 /** The bound on the memory tables of a cluster, whose nodes cannot reject a commit once it is in the log. */
-record MemoryTableLimit(long limitBytes) {
+record MemoryTableLimit(long limitBytes) implements CommitPipeline.Limit {
     /** Throws OUT_OF_MEMORY if a commit grows the memory tables, and they then exceed the limit. */
-    void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows) {
+    @Override
+    public void check(DatabaseVersion before, DatabaseVersion after, WriteSet rows) {
         boolean mayGrow = before.catalog() != after.catalog();
         for (int i = 0; i < rows.tableCount() && !mayGrow; i++) {
             TableDef table = after.catalog().table(rows.tableId(i));
