@@ -307,6 +307,9 @@ public final class Transaction {
 
     /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
     private PendingCommit prepareChanges() {
+        if (context.pipeline.isReplicated()) {
+            state.reserveIndexEntries(); // An exhausted heap would stop the node.
+        }
         context.pipeline.awaitCapacity(context.env.waits());
         context.throttle(state.changes(), state.abortSignal());
         context.releaseDiskReserveFor(state.changes());

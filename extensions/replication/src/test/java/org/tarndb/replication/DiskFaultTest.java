@@ -298,6 +298,9 @@ class DiskFaultTest {
         }
         assertEquals(csn, cluster.local("a", "csn"));
 
+        cluster.run("a", "CREATE INDEX ON other (repeat(v, 100))");
+        assertFails("53200", "transaction memory", () -> cluster.run("a", "INSERT INTO other TABLE l LIMIT 100"));
+
         cluster.stop("a");
         cluster.startAll("a", ";memory_limit=1MB;limbo_timeout=60s");
         cluster.run("a", "DELETE FROM m WHERE id < 10; INSERT INTO l VALUES (0, ''); DROP TABLE m");

@@ -4,10 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
@@ -27,6 +32,9 @@ import org.tarndb.txn.view.WriteSetIndexes;
 public final class TransactionState extends ActiveTransaction {
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
     private static final long LOCK_BYTES = 256;
+
+    /** The heap size of an index entry, apart from its content. */
+    private static final long INDEX_ENTRY_BYTES = 32;
 
     private final TransactionContext context;
     private final TransactionOwner owner;
@@ -250,6 +258,33 @@ public final class TransactionState extends ActiveTransaction {
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
     public void reserveMemory(long extraBytes) {
         memory.ensureReserved(bytesInStatement(changes) + extraBytes);
+    }
+
+    /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
+    public void reserveIndexEntries() {
+        Catalog catalog = changes.applyTo(context.pipeline.tip().catalog());
+        WriteSet rows = changes.writeSet();
+        long bytes = 0;
+        for (int i = 0; i < rows.tableCount(); i++) {
+            TableDef table = catalog.table(rows.tableId(i));
+            if (table != null && table.engine() == TableEngine.MEMORY) {
+                for (IndexEntries index : table.entries()) {
+                    bytes += entryBytes(index, rows.changes(i));
+                    reserveMemory(bytes);
+                }
+            }
+        }
+    }
+
+    private static long entryBytes(IndexEntries index, SortedStore rows) {
+        long bytes = 0;
+        for (Cursor<byte[]> row = rows.cursor(KeyRange.all()); row.next(); ) {
+            byte[] key = row.value() == WriteSet.DELETED ? null : index.keyIfComputable(row.value());
+            if (key != null) {
+                bytes += INDEX_ENTRY_BYTES + key.length + row.key().length + index.value(row.value()).length;
+            }
+        }
+        return bytes;
     }
 
     /** Sets {@link #firstCatalog} if this is the first row change. */
