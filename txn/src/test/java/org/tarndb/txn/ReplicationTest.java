@@ -425,7 +425,8 @@ class ReplicationTest {
             assertNull(follower.replica().failure());
             assertEquals(
                     ErrorCode.FILE_CORRUPTED,
-                    assertThrows(TarnException.class, follower.replica()::export).code());
+                    assertThrows(TarnException.class, follower.replica()::export)
+                            .code());
 
             follower.run(() -> follower.copyFrom(lsm.leader(), chunk -> chunk));
             assertNull(follower.replica().damage());

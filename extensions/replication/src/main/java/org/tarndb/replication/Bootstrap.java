@@ -69,7 +69,10 @@ final class Bootstrap {
 
     /** Returns whether the node has no other member to copy from. */
     boolean isAlone() {
-        return membership().map(LogDirectory.Membership::members).orElse(config.peers).equals(List.of(config.self));
+        return membership()
+                .map(LogDirectory.Membership::members)
+                .orElse(config.peers)
+                .equals(List.of(config.self));
     }
 
     private void validate(Contact contact) {
@@ -110,8 +113,10 @@ final class Bootstrap {
     private Survey survey() {
         Survey survey = new Survey(new ArrayList<>(), new ArrayList<>());
         List<Member> queue = new ArrayList<>(config.peers);
-        membership().ifPresent(stored -> queue.addAll(
-                stored.members().stream().filter(member -> !queue.contains(member)).toList()));
+        membership()
+                .ifPresent(stored -> queue.addAll(stored.members().stream()
+                        .filter(member -> !queue.contains(member))
+                        .toList()));
         for (int i = 0; i < queue.size(); i++) {
             Member peer = queue.get(i);
             try {
@@ -146,8 +151,9 @@ final class Bootstrap {
             survey.contacts.forEach(this::validate);
         }
         // An unreachable peer may hold commits that this node acknowledged before it lost its disk.
-        boolean initial =
-                empty && survey.errors.isEmpty() && survey.contacts.stream().allMatch(contact -> contact.report.initial());
+        boolean initial = empty
+                && survey.errors.isEmpty()
+                && survey.contacts.stream().allMatch(contact -> contact.report.initial());
         Optional<Contact> source = survey.contacts.stream()
                 .filter(contact -> !isForeign(contact))
                 .filter(contact -> initial
@@ -160,7 +166,11 @@ final class Bootstrap {
                 // An unreachable candidate may still count on a vote that this node has forgotten.
                 long elapsedNanos = System.nanoTime() - startNanos;
                 Calls.pause(
-                        config.options.electionTimeout().minusNanos(elapsedNanos).toMillis(), context.closing());
+                        config.options
+                                .electionTimeout()
+                                .minusNanos(elapsedNanos)
+                                .toMillis(),
+                        context.closing());
             }
             long term = survey.contacts.stream()
                     .filter(other -> other.cluster.equals(contact.cluster))

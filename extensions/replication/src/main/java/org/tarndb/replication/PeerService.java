@@ -47,7 +47,7 @@ final class PeerService implements AutoCloseable {
                 case REPORT -> node.report().write(reply);
                 case READ_INDEX ->
                     reply.putLong(Calls.await(node.followerReadIndex(), WAIT_NANOS, Cancellation.never()));
-                case BEGIN_TRANSFER -> 
+                case BEGIN_TRANSFER ->
                     reply.putString(Member.format(beginTransfer(reader.getString(), reader.getLong())));
                 case NEXT_CHUNK -> reply.putBytes(nextChunk(reader.getString()));
             }

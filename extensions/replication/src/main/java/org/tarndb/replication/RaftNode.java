@@ -371,8 +371,8 @@ final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Waits until the replica's state can replace the log of another node. It must include the required index or, failing
-     * that, every entry that a current leader can count the node for.
+     * Waits until the replica's state can replace the log of another node. It must include the required index or,
+     * failing that, every entry that a current leader can count the node for.
      */
     void awaitCopyable(long requiredIndex, long timeoutNanos) throws IOException {
         if (!isInitial() && positionIndex() < requiredIndex) {
@@ -415,7 +415,12 @@ final class RaftNode implements AutoCloseable {
     void transferLeadership(@Nullable String successor, Cancellation cancellation) throws IOException {
         long timeoutMillis = 3 * context.config().options.electionTimeout().toMillis();
         TransferLeadershipRequest request = new TransferLeadershipRequest(
-                clientId, self.id(), group, CallId.getAndIncrement(), successor == null ? null : RaftPeerId.valueOf(successor), timeoutMillis);
+                clientId,
+                self.id(),
+                group,
+                CallId.getAndIncrement(),
+                successor == null ? null : RaftPeerId.valueOf(successor),
+                timeoutMillis);
         await(
                 server.transferLeadershipAsync(request).copy().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS),
                 cancellation);
@@ -425,7 +430,8 @@ final class RaftNode implements AutoCloseable {
     private Optional<NodeStatus> successor() {
         return others().stream()
                 .map(peers::status)
-                .filter(node -> node.role() == NodeStatus.Role.FOLLOWER && node.error().isEmpty())
+                .filter(node ->
+                        node.role() == NodeStatus.Role.FOLLOWER && node.error().isEmpty())
                 .max(Comparator.comparingLong(NodeStatus::appliedIndex));
     }
 

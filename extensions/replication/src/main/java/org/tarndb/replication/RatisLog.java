@@ -82,7 +82,8 @@ final class RatisLog implements ReplicatedLog {
         return LogDirectory.used(config).stream()
                 .map(directory -> LogDirectory.ifIntact(directory::readMembership)
                         .orElse(new LogDirectory.Membership(config.self, config.peers)))
-                .mapToInt(stored -> stored.self().equals(config.self) && config.options.lostCluster().isEmpty()
+                .mapToInt(stored -> stored.self().equals(config.self)
+                                && config.options.lostCluster().isEmpty()
                         ? stored.members().size()
                         : 1)
                 .min()
@@ -304,7 +305,8 @@ final class RatisLog implements ReplicatedLog {
         boolean joining = replica().failure() == null && (id() == null || problem.isEmpty() || damage() != null);
         return running != null
                 ? running.statuses()
-                : List.of(context().status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, describeProblem()));
+                : List.of(context()
+                        .status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, describeProblem()));
     }
 
     @Override

@@ -285,7 +285,8 @@ class ClusterTest {
     private RaftServer startPeer(String name, @Nullable RaftGroup group, BaseStateMachine machine) {
         ClusterOptions options = new ClusterOptions(
                 name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
-        return new NodeConfig(FileSystem.local(), directory, options).startServer(directory.resolve("peer"), group, machine);
+        return new NodeConfig(FileSystem.local(), directory, options)
+                .startServer(directory.resolve("peer"), group, machine);
     }
 
     @Test

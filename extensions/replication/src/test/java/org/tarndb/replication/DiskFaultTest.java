@@ -198,7 +198,8 @@ class DiskFaultTest {
     void leaderWithDamagedRunRepairsItselfWhileRunning() throws Exception {
         startWithRows();
         String leader = cluster.leader();
-        try (RandomAccessFile run = new RandomAccessFile(file(leader, ".*\\.run").toFile(), "rw")) {
+        try (RandomAccessFile run =
+                new RandomAccessFile(file(leader, ".*\\.run").toFile(), "rw")) {
             run.seek(100);
             run.write(new byte[100]);
         }

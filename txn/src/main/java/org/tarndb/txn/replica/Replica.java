@@ -350,7 +350,7 @@ public final class Replica {
         applied = first;
     }
 
-    /** Starts copying the confirmed state to another node. The caller must close the result. Throws any {@link #damage}. */
+    /** Starts copying the confirmed state to another node, or throws the damage. The caller must close the result. */
     public StateTransfer export() {
         throwIfPresent(damage());
         Pin pin = context.stores.pin();

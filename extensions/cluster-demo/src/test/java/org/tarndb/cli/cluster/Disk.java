@@ -47,7 +47,8 @@ record Disk(LocalNode node) {
             node.addEnvironment(Map.of(
                     "LD_PRELOAD", library,
                     "DISK_ROOT", node.directory().toString(),
-                    "DISK_STATE", Files.createDirectory(new Disk(node).state("")).toString()));
+                    "DISK_STATE",
+                            Files.createDirectory(new Disk(node).state("")).toString()));
         }
     }
 
@@ -160,7 +161,10 @@ record Disk(LocalNode node) {
         StringBuilder description = new StringBuilder();
         for (int i = 0; i < files.size(); i++) {
             if (i == files.size() - 1 || random.nextInt(3) == 0) {
-                description.append(", ").append(damage(files.get(i), random)).append(files.get(i).getFileName());
+                description
+                        .append(", ")
+                        .append(damage(files.get(i), random))
+                        .append(files.get(i).getFileName());
             }
         }
         return description.toString();

@@ -30,8 +30,8 @@ import org.tarndb.cli.cluster.Nemesis.Fault;
 @EnabledOnOs(OS.LINUX)
 class FaultToleranceTest {
     /** The first rounds, which all hit the leader. Later rounds are random. */
-    private static final List<Fault> SHORT_RUN =
-            List.of(Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE);
+    private static final List<Fault> SHORT_RUN = List.of(
+            Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE);
 
     private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
 

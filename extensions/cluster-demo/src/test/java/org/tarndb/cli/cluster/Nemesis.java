@@ -38,7 +38,7 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
         BLACKOUT,
         /** Log, metadata or run files of the victim are truncated, zeroed or deleted. */
         DAMAGE,
-        /** A follower loses commits that only the leader shares, and restarts with the lagging node before the leader. */
+        /** A follower loses commits that only the leader shares, and meets the lagging node without the leader. */
         FORGET,
         TRANSFER,
         /** A follower is removed, wiped and added again. */
@@ -105,7 +105,13 @@ record Nemesis(LocalCluster cluster, Network network, Clients clients, Random ra
                         .filter(node -> node == victim || random.nextBoolean())
                         .toList());
             case BLACKOUT -> cutPower(cluster.nodes());
-            case FORGET -> network.isolate(follower);
+            case FORGET -> {
+                // A node that restarts without a leader knows only the users in its checkpoint.
+                for (LocalNode node : cluster.nodes()) {
+                    cluster.await("a checkpoint", () -> node.run("CHECKPOINT").isEmpty());
+                }
+                network.isolate(follower);
+            }
             case WIPE -> wipe(victim);
             case KILL_ALL -> cluster.nodes().forEach(LocalNode::kill);
         }

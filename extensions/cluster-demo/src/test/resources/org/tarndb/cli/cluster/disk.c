@@ -1,4 +1,4 @@
-// A library that is preloaded into a node. It records how to undo each change below $DISK_ROOT until the change is synced.
+// A library that is preloaded into a node. It records how to undo each unsynced change below $DISK_ROOT.
 // Disk.java describes the files in $DISK_STATE. A change that cannot be recorded counts as synced.
 #define _GNU_SOURCE
 #include <fcntl.h>
