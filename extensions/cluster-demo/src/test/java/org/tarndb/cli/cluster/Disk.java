@@ -80,7 +80,7 @@ record Disk(LocalNode node) {
         for (Path file : files(node.directory(), ".*")) {
             Path writes = state("data" + Files.getAttribute(file, "unix:ino"));
             if (Files.exists(writes)) {
-                undoWrites(file, ByteBuffer.wrap(Files.readAllBytes(writes)).order(ByteOrder.nativeOrder()), random);
+                undoWrites(file, Files.readAllBytes(writes), random);
             }
         }
         settle();
@@ -122,13 +122,14 @@ record Disk(LocalNode node) {
         } else if (!Files.exists(path) && Files.exists(target)) {
             Files.move(target, path);
         }
-        if (!change[3].isEmpty() && Files.isDirectory(target.getParent())) {
+        if (!change[3].isEmpty() && Files.isDirectory(target.resolveSibling(""))) {
             Files.move(Path.of(change[3]), target, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     /** Returns random sectors, and possibly the size, to their state before some or all of the writes. */
-    private static void undoWrites(Path path, ByteBuffer writes, Random random) throws IOException {
+    private static void undoWrites(Path path, byte[] records, Random random) throws IOException {
+        ByteBuffer writes = ByteBuffer.wrap(records).order(ByteOrder.nativeOrder());
         List<Integer> starts = new ArrayList<>();
         for (int at = 0; at + 24 <= writes.limit() && at + 24 + writes.getLong(at + 8) <= writes.limit(); ) {
             starts.add(0, at);
@@ -143,7 +144,7 @@ record Disk(LocalNode node) {
                 for (long from = offset; from < end; from += SECTOR_BYTES - from % SECTOR_BYTES) {
                     if (lost.computeIfAbsent(from / SECTOR_BYTES, sector -> random.nextInt(100) < lossPercent)) {
                         file.seek(from);
-                        file.write(writes.array(), at + 24 + (int) (from - offset), (int)
+                        file.write(records, at + 24 + (int) (from - offset), (int)
                                 Math.min(end - from, SECTOR_BYTES - from % SECTOR_BYTES));
                     }
                 }
