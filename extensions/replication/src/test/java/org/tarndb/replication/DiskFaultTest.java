@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -89,10 +89,13 @@ class DiskFaultTest {
 
     /** Returns the last of a node's files whose name matches. */
     private Path file(String node, String pattern) {
+        return Collections.max(files(node, pattern));
+    }
+
+    private List<Path> files(String node, String pattern) {
         return walk(directory.resolve(node))
                 .filter(file -> file.getFileName().toString().matches(pattern))
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
+                .toList();
     }
 
     /** Unlike {@link Files#walk}, tolerates files that a running node deletes. */
@@ -142,7 +145,9 @@ class DiskFaultTest {
         insertUpTo(1010);
         crash("b");
         crash("a");
-        Files.write(file("b", "log_inprogress_.*"), new byte[0]);
+        for (Path segment : files("b", "log_.*")) {
+            Files.write(segment, Arrays.copyOf(Files.readAllBytes(segment), 100));
+        }
         start("b");
         start("c");
         cluster.awaitLocal("b", "role = 'JOINING' AND error LIKE '%was acknowledged; could not reach node \"a\"%'");
@@ -162,7 +167,10 @@ class DiskFaultTest {
         byte[] torn = new byte[5000];
         Arrays.fill(torn, 0, 2000, (byte) 'x');
         for (String node : NODES) {
-            Files.write(file(node, "log_inprogress_.*"), torn, StandardOpenOption.APPEND);
+            // A node that stops during an election may have no open segment.
+            for (Path segment : files(node, "log_inprogress_.*")) {
+                Files.write(segment, torn, StandardOpenOption.APPEND);
+            }
             Files.writeString(file(node, "raft-meta"), "term=1\nvotedFor=\n");
         }
         start("c");
