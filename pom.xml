@@ -55,7 +55,6 @@
 
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
-    <re2j.version>1.8</re2j.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -297,11 +296,6 @@
         <groupId>ch.obermuhlner</groupId>
         <artifactId>big-math</artifactId>
         <version>${big-math.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.google.re2j</groupId>
-        <artifactId>re2j</artifactId>
-        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>
@@ -755,6 +749,14 @@
       <id>lance</id>
       <modules>
         <module>extensions/snapshots-lance</module>
+      </modules>
+    </profile>
+    <!-- The catalog jar for Apache Spark. It is optional because its test downloads Spark. -->
+    <profile>
+      <id>spark</id>
+      <modules>
+        <module>testing/spark</module>
+        <module>packaging/iceberg-catalog</module>
       </modules>
     </profile>
     <!-- Runs the randomized tests with 100 times as many seeds. -->

@@ -31,7 +31,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JavaValues;
 import org.tarndb.jdbc.convert.JdbcTypes;
-import org.tarndb.jdbc.convert.LegacyDates;
 import org.tarndb.jdbc.convert.SqlValue;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.Parameters;
@@ -42,6 +41,7 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
@@ -116,25 +116,23 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         }
     }
 
-    protected void run() throws SQLException {
+    protected Outcome run() throws SQLException {
         requireOpen();
         requireAllSet();
         startExecution();
-        executePrepared(prepared, parameters);
+        return executePrepared(prepared, parameters);
     }
 
     @Override
     public ResultSet executeQuery() throws SQLException {
         requireResultKind(true);
-        run();
-        return requireResultSet();
+        return run().requireResultSet();
     }
 
     @Override
     public long executeLargeUpdate() throws SQLException {
         requireResultKind(false);
-        run();
-        return getLargeUpdateCount();
+        return run().updateCount();
     }
 
     @Override
@@ -144,8 +142,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public boolean execute() throws SQLException {
-        run();
-        return hasResultSet();
+        return run().resultSet() != null;
     }
 
     @Override
@@ -198,8 +195,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
                     Arrays.fill(counts, 1, counts.length, 1);
                     break;
                 }
-                executePrepared(prepared, parameterSets.get(i));
-                counts[i] = getLargeUpdateCount();
+                counts[i] = executePrepared(prepared, parameterSets.get(i)).updateCount();
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts, autoCommitted);
             }
@@ -362,7 +358,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setDate(int index, @Nullable Date value, @Nullable Calendar calendar) throws SQLException {
-        setNullable(index, SqlType.DATE, value == null ? null : LegacyDates.toLocalDate(value, calendar));
+        setLegacy(index, TypeKind.DATE, value, calendar);
     }
 
     @Override
@@ -372,11 +368,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setTime(int index, @Nullable Time value, @Nullable Calendar calendar) throws SQLException {
-        if (value == null) {
-            set(index, SqlType.TIME, null);
-        } else {
-            set(index, JavaValues.of(LegacyDates.toLocalTime(value, calendar)));
-        }
+        setLegacy(index, TypeKind.TIME, value, calendar);
     }
 
     @Override
@@ -386,20 +378,23 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setTimestamp(int index, @Nullable Timestamp value, @Nullable Calendar calendar) throws SQLException {
+        setLegacy(index, TypeKind.TIMESTAMP, value, calendar);
+    }
+
+    private void setLegacy(int index, TypeKind kind, java.util.@Nullable Date value, @Nullable Calendar calendar)
+            throws SQLException {
         if (value == null) {
-            set(index, SqlType.TIMESTAMP, null);
-        } else if (prepared.parameterTypes().get(inputIndex(index)).dependsOnZone()) {
-            // A Timestamp is an instant, which must not shift with the calendar or the session time zone.
-            set(index, JavaValues.of(LegacyDates.toOffsetDateTime(value)));
+            set(index, SqlType.of(kind), null);
         } else {
-            set(index, JavaValues.of(LegacyDates.toLocalDateTime(value, calendar)));
+            SqlType expected = prepared.parameterTypes().get(inputIndex(index));
+            set(index, JavaValues.ofLegacy(value, calendar, kind, expected.kind()));
         }
     }
 
     @Override
     public void setObject(int index, @Nullable Object value) throws SQLException {
-        if (value instanceof Timestamp timestamp) {
-            setTimestamp(index, timestamp);
+        if (value instanceof java.util.Date date) {
+            setLegacy(index, JavaValues.kindOf(date), date, null);
         } else {
             set(index, JavaValues.of(value));
         }
@@ -407,12 +402,17 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setObject(int index, @Nullable Object value, int sqlType) throws SQLException {
-        set(index, JavaValues.convert(value, sqlType, JavaValues.NO_SCALE));
+        setObject(index, value, sqlType, JavaValues.NO_SCALE);
     }
 
     @Override
     public void setObject(int index, @Nullable Object value, int sqlType, int scaleOrLength) throws SQLException {
-        set(index, JavaValues.convert(value, sqlType, scaleOrLength));
+        TypeKind kind = JdbcTypes.fromTypeCode(sqlType).kind();
+        if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
+            setLegacy(index, kind, date, null);
+        } else {
+            set(index, JavaValues.convert(value, sqlType, scaleOrLength));
+        }
     }
 
     @Override

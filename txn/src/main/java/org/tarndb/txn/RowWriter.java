@@ -3,13 +3,18 @@ package org.tarndb.txn;
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -21,9 +26,9 @@ import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
@@ -35,8 +40,8 @@ import org.tarndb.txn.view.WriteSet;
 /**
  * The row operations of a running statement. Valid only within {@link Transaction#execute}. Not thread-safe.
  *
- * <p>Each operation locks the row, checks that it has not changed since it was read, and records the change in the
- * write set. Each row is stamped with its writer, so that even an update to the same values is a change. Unique
+ * <p>A caller locks an existing row with {@link #lockRow} before it updates or deletes it. Changes go to the write
+ * set. Each row is stamped with its writer, so that even an update to the same values is a change. Unique
  * indexes and foreign keys are checked when the statement ends, so intermediate states may violate them (ISO/IEC
  * 9075-2, subclause 10.8).
  *
@@ -44,6 +49,12 @@ import org.tarndb.txn.view.WriteSet;
  * QUERY_CANCELED, DEPENDENCY_ROLLED_BACK, SCHEMA_CHANGED, OUT_OF_MEMORY or a constraint violation.
  */
 public final class RowWriter {
+    /**
+     * The version of a row that a lock protects.
+     *
+     * @param row null if the row was skipped, has been deleted, or has been modified by this statement
+     */
+    public record LockedRow(byte[] key, byte @Nullable [] row) {}
 
     private static final int BATCHES_PER_SPILL = 8;
 
@@ -61,8 +72,13 @@ public final class RowWriter {
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private @Nullable SpillQueue<TableDef> movedRows;
 
+    /** The new keys of moved and deleted rows, for concurrent statements that have read them. */
+    private @Nullable Map<LockKey, byte[]> newKeys;
+
     /** The rows of a bulk insert that are not in the write set yet. */
     private WriteSet.@Nullable Editor bulk;
+
+    private @Nullable TableDef bulkTable;
 
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
@@ -89,11 +105,11 @@ public final class RowWriter {
      * Starts the ON CONFLICT handling of an INSERT.
      *
      * @param arbiters the unique keys whose conflicts are handled, or null for all
-     * @param forUpdate whether conflicting rows are locked for an update
+     * @param updateMode the mode in which conflicting rows are locked for an update, or null for DO NOTHING
      */
-    public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, boolean forUpdate) {
+    public Upsert upsert(TableDef table, Upsert.@Nullable Arbiters arbiters, @Nullable LockMode updateMode) {
         lockTable(table);
-        return new Upsert(this, statement, view.table(table), arbiters, forUpdate);
+        return new Upsert(this, statement, view.table(table), arbiters, updateMode);
     }
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
@@ -108,13 +124,31 @@ public final class RowWriter {
         return uniqueChecks;
     }
 
-    /** Declares that the statement, until {@link #endBulkInsert}, only calls {@link #insert}, for one table, so that writes can be batched. */
+    /** Starts batching writes. Until {@link #endBulkInsert}, the statement may only insert into this table. */
     public void beginBulkInsert(TableDef table) {
         bulk = transaction.changes().writeSet().edit(table.id());
+        bulkTable = table;
+    }
+
+    /**
+     * Runs a data-modifying statement in WITH, possibly in the middle of another part's bulk insert. Each part sees the
+     * keys that the others have written.
+     */
+    public <R> R runPart(Supplier<R> part) {
+        TableDef interrupted = bulk == null ? null : bulkTable;
+        endBulkInsert();
+        reinsertMovedRows();
+        R result = part.get();
+        endBulkInsert();
+        reinsertMovedRows();
+        if (interrupted != null) {
+            beginBulkInsert(interrupted);
+        }
+        return result;
     }
 
     /** Ends a bulk insert, if there is one, so that other operations can follow. */
-    public void endBulkInsert() {
+    void endBulkInsert() {
         WriteSet.Editor rows = bulk;
         bulk = null;
         if (rows != null && rows.addedBytes() > 0) {
@@ -123,7 +157,7 @@ public final class RowWriter {
     }
 
     private void insertAt(TableDef table, byte[] key, byte[] row) {
-        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        statement.lockToInsert(table, LockKey.row(table.id(), key), () -> requireAbsent(table, key));
         byte[] own = bulk != null
                 ? bulk.get(key)
                 : transaction.changes().writeSet().changesOf(table.id()).get(key);
@@ -133,6 +167,17 @@ public final class RowWriter {
             throw DuplicateKeys.primaryKeyViolation(table, key);
         }
         put(table, key, null, row);
+    }
+
+    /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
+    private void recordMove(TableDef table, byte[] key, byte[] newKey) {
+        // A row ID is never reused.
+        if (table.hasPrimaryKey() && !statement.isOnlyWriter(table)) {
+            if (newKeys == null) {
+                newKeys = new HashMap<>();
+            }
+            newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
+        }
     }
 
     /** Checks that a primary key is unused. If a prepared row has it, waits for that commit's outcome. */
@@ -176,22 +221,40 @@ public final class RowWriter {
         }
     }
 
-    /**
-     * Replaces a row, possibly changing its primary key.
-     *
-     * @param oldRow the row that the statement's read view returned
-     * @return false, without any effect, if this statement has already modified the row
-     */
-    public boolean update(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
-        TableDef current = lockTable(table);
-        if (!lockUnchanged(current, key, oldRow)) {
-            return false;
-        }
-        updateLocked(current, key, oldRow, newRow);
-        return true;
+    /** Returns the row lock mode that an update requires. */
+    public LockMode modeToUpdate(TableDef table, byte[] oldRow, byte[] newRow) {
+        return changesKeys(lockTable(table), oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
     }
 
-    void updateLocked(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+    /** Returns whether two versions of a row differ in a key that a foreign key could reference. */
+    private static boolean changesKeys(TableDef table, byte[] oldRow, byte[] newRow) {
+        if (table.hasPrimaryKey()
+                && !Arrays.equals(
+                        table.keyCodec().keyOf(table.layout(), oldRow),
+                        table.keyCodec().keyOf(table.layout(), newRow))) {
+            return true;
+        }
+        for (IndexEntries index : table.entries()) {
+            if (index.index().unique()
+                    && !index.isComputed()
+                    && !Arrays.equals(index.keyIfComputable(oldRow), index.keyIfComputable(newRow))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Replaces a locked row, first strengthening the lock if a key changes. */
+    void upgradeAndUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        if (changesKeys(statement.currentTable(table), oldRow, newRow)) {
+            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
+        }
+        update(table, key, oldRow, newRow);
+    }
+
+    /** Replaces the newest version of a row that is locked in the mode that {@link #modeToUpdate} returns. */
+    public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
+        TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
@@ -206,22 +269,8 @@ public final class RowWriter {
                 movedRows = statement.newQueue();
             }
             movedRows.add(table, newKey, newRow, originalKey);
+            recordMove(table, key, newKey);
         }
-    }
-
-    /**
-     * Deletes a row.
-     *
-     * @param oldRow the row that the statement's read view returned
-     * @return false, without any effect, if this statement has already modified the row
-     */
-    public boolean delete(TableDef table, byte[] key, byte[] oldRow) {
-        TableDef current = lockTable(table);
-        if (!lockUnchanged(current, key, oldRow)) {
-            return false;
-        }
-        deleteLocked(current, key, oldRow);
-        return true;
     }
 
     /** Returns whether this statement has already written the row with a key. */
@@ -231,60 +280,88 @@ public final class RowWriter {
                 view.writeSet().changesOf(table.id()).get(key));
     }
 
-    private void deleteLocked(TableDef table, byte[] key, byte[] oldRow) {
+    /** Deletes the newest version of a row that is locked in the mode {@link LockMode#KEY_WRITE}. */
+    public void delete(TableDef planned, byte[] key, byte[] oldRow) {
+        TableDef table = statement.currentTable(planned);
         if (hasForeignKeys(table)) {
             foreignKeys().beforeDelete(table, key, oldRow);
         }
         remove(table, key, oldRow);
-    }
-
-    /** Locks a row and checks that it is unchanged. Returns false if this statement has already modified it. */
-    private boolean lockUnchanged(TableDef table, byte[] key, byte[] oldRow) {
-        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
-        if (isModified(table, key)) {
-            return false;
-        }
-        byte[] now = transaction.changes().writeSet().changesOf(table.id()).get(key);
-        byte[] current = now != null ? now : statement.rowIn(statement.tip(), table, key);
-        if (sameVersion(current, oldRow)) {
-            return true;
-        }
-        if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
-            throw StatementRestart.INSTANCE;
-        }
-        throw concurrentUpdate(table, key);
+        recordMove(table, key, KeyMoves.DELETED);
     }
 
     /**
-     * Locks a row until the transaction ends. If the row has changed since it was read, the statement restarts at READ
-     * COMMITTED and fails with SERIALIZATION_FAILURE at higher levels.
+     * Locks a row until the transaction ends. If another transaction has changed the row since it was read, READ
+     * COMMITTED locks its newest version, even under a new primary key. The caller must recheck that version (rule S6).
      *
      * @param row the row that the statement's read view returned
-     * @param mode SHARED or EXCLUSIVE
-     * @return false if the row was skipped because of SKIP LOCKED
-     * @throws TarnException LOCK_NOT_AVAILABLE if NOWAIT was requested and the row is locked
+     * @return a result that holds the same array {@code row} unless the row has changed
+     * @throws TarnException SERIALIZATION_FAILURE for a changed row at a higher level, or LOCK_NOT_AVAILABLE
      */
-    public boolean lockRow(TableDef table, byte[] key, byte[] row, LockMode mode, LockWait wait) {
-        TableDef current = lockTable(table);
-        if (transaction.changes().writeSet().changesOf(table.id()).get(key) != null) {
-            return true; // Already locked by this transaction's write.
+    public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
+        TableDef table = lockTable(planned);
+        int lockCount = transaction.owner().heldCount();
+        if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
+            return new LockedRow(key, null);
         }
-        LockOwner owner = transaction.owner();
-        int before = owner.heldCount();
-        if (!statement.lockKey(table, LockKey.row(table.id(), key), mode, wait)) {
-            return false;
+        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
+        if (sameVersion(current, row)) {
+            return new LockedRow(key, row);
         }
-        if (sameVersion(statement.rowIn(statement.tip(), current, key), row)) {
-            return true;
+        if (mode == LockMode.FOR_KEY_SHARE && own == null && current != null && keepsKeys(table, key, row, current)) {
+            return new LockedRow(key, row);
         }
-        if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
-            throw concurrentUpdate(current, key);
+        if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            if (table != planned && !enumsOf(table).equals(enumsOf(planned))) {
+                throw StatementRestart.INSTANCE; // The newest version may have a label that the plan does not know.
+            }
+            return lockNewestVersion(table, key, mode, wait, lockCount);
         }
-        if (wait.rule() == LockWait.Rule.SKIP_LOCKED) {
-            // The restarted statement may not select this row, and other SKIP LOCKED readers should not miss it.
-            transaction.context().locks.releaseAfter(owner, before);
+        if (own == null) {
+            throw concurrentUpdate(table, key);
         }
-        throw StatementRestart.INSTANCE;
+        return new LockedRow(key, null);
+    }
+
+    /** Returns whether a changed row has kept its keys. Only READ COMMITTED detects another row with the same keys. */
+    private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        LockKey row = LockKey.row(table.id(), key);
+        return !changesKeys(table, oldRow, newRow)
+                && (transaction.isolation() != IsolationLevel.READ_COMMITTED
+                        || statement.keyMoves(row).follow(row) == null);
+    }
+
+    private static List<TypeDef> enumsOf(TableDef table) {
+        return TypeDef.usedBy(table.columns().stream().map(ColumnDef::type).toList());
+    }
+
+    /** Follows a locked row to its current key, and releases the locks on the keys that it has left. */
+    private LockedRow lockNewestVersion(TableDef table, byte[] oldKey, LockMode mode, LockWait wait, int lockCount) {
+        byte[] key = oldKey;
+        if (view.writeSet().changesOf(table.id()).get(key) != null) {
+            return new LockedRow(key, null); // No other transaction can have changed it.
+        }
+        KeyMoves.Chain moves = statement.keyMoves(LockKey.row(table.id(), key));
+        while (true) {
+            DatabaseVersion tip = statement.tip();
+            byte[] newKey = moves.follow(LockKey.row(table.id(), key));
+            if (newKey == null && isModified(table, key)) {
+                return new LockedRow(key, null);
+            }
+            transaction.advanceReadVersion(tip);
+            byte[] row = newKey == null ? statement.rowIn(tip, table, key) : null;
+            if (row != null) {
+                return new LockedRow(key, row);
+            }
+            transaction.releaseLocksAfter(lockCount);
+            if (newKey == null
+                    || newKey == KeyMoves.DELETED
+                    || !statement.lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
+                return new LockedRow(key, null);
+            }
+            key = newKey;
+        }
     }
 
     static TarnException concurrentUpdate(TableDef table, byte[] key) {
@@ -381,11 +458,11 @@ public final class RowWriter {
     }
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
-    public TableDef lockTable(TableDef table) {
-        statement.lockForWriting(table.id());
+    private TableDef lockTable(TableDef table) {
+        TableDef current = statement.lockForWriting(table);
         statement.awaitUniqueIndexes(table.id());
         transaction.beforeRowChange();
-        return statement.tableForRowsOf(table);
+        return current;
     }
 
     private boolean hasForeignKeys(TableDef table) {
@@ -418,6 +495,10 @@ public final class RowWriter {
     void reinsertMovedRows() {
         if (movedRows != null) {
             movedRows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
+        }
+        if (newKeys != null) {
+            transaction.addKeyMoves(newKeys);
+            newKeys = null;
         }
     }
 
@@ -454,8 +535,8 @@ public final class RowWriter {
     /** Applies the row changes of referential actions. */
     private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
         @Override
-        public byte @Nullable [] lockLatest(TableDef table, byte[] key) {
-            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.EXCLUSIVE);
+        public byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode) {
+            statement.lockKey(table, LockKey.row(table.id(), key), mode);
             byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
             if (own != null) {
                 return own == WriteSet.DELETED ? null : own;
@@ -474,12 +555,12 @@ public final class RowWriter {
 
         @Override
         public void delete(TableDef table, byte[] key, byte[] row) {
-            deleteLocked(statement.currentTable(table), key, row);
+            RowWriter.this.delete(table, key, row);
         }
 
         @Override
         public void update(TableDef table, byte[] key, byte[] row, byte[] newRow) {
-            updateLocked(statement.currentTable(table), key, row, newRow);
+            upgradeAndUpdate(table, key, row, newRow);
         }
     }
 }

@@ -23,6 +23,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -241,7 +242,12 @@ final class ModelTransaction {
             byte[] row = get(a);
             if (row != null) {
                 list.add(new Write(a, value(row), value(row), true));
-                scope.rows().lockRow(table, db.key(a), row, mode, LockWait.DEFAULT);
+                if (scope.rows()
+                                .lockRow(table, db.key(a), row, mode, LockWait.DEFAULT)
+                                .row()
+                        != row) {
+                    throw StatementRestart.INSTANCE; // The model has no condition to recheck.
+                }
             }
         }
 
@@ -254,7 +260,8 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, b, value(old)));
-                scope.rows().update(table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
+                TestRows.update(
+                        scope.rows(), table, db.key(a), old, db.row(a, b instanceof Long number ? number : null));
             }
         }
 
@@ -264,7 +271,8 @@ final class ModelTransaction {
                 Object b = value(old);
                 list.add(new Write(a, ABSENT, b));
                 list.add(new Write(to, b, ABSENT));
-                scope.rows().update(table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
+                TestRows.update(
+                        scope.rows(), table, db.key(a), old, db.row(to, b instanceof Long number ? number : null));
             }
         }
 
@@ -272,7 +280,7 @@ final class ModelTransaction {
             byte[] old = get(a);
             if (old != null) {
                 list.add(new Write(a, ABSENT, value(old)));
-                scope.rows().delete(table, db.key(a), old);
+                TestRows.delete(scope.rows(), table, db.key(a), old);
             }
         }
 

@@ -113,13 +113,14 @@ class ClusterTest {
         cluster.run(follower, "ALTER INDEX slow SET (max_rows_per_second = DEFAULT)");
         awaitBuildOnAllNodes(follower, "is_built = 'YES'");
         assertFails("42710", "ann", () -> cluster.run(follower, "CREATE USER ann"));
-        cluster.run(follower, "BACKUP TO '" + directory.resolve("copy") + "'");
-        once(cluster.url("copy"), "DELETE FROM t");
+        Path backups = directory.resolve("backups");
+        cluster.run(follower, "SET DATABASE archive '" + backups + "'");
+        cluster.run(leader, "BACKUP TO '" + backups + "'");
         for (String node : List.of("a", "b", "c")) {
             cluster.stop(node);
             assertRejected(node, "", "member of cluster");
             cluster.run(cluster.leader(), "INSERT INTO t (txn) VALUES (tarn_transaction_id())");
-            cluster.start(node, "abc", PATIENT);
+            cluster.start(node, "abc", PATIENT + ";allowed_locations=*");
             cluster.run(node, "TABLE t");
         }
         for (String node : List.of("a", "b", "c")) {
@@ -129,6 +130,10 @@ class ClusterTest {
                             node,
                             "SELECT count(DISTINCT id) || ' ' || count(DISTINCT txn) FROM t WHERE tarn_transaction_status(txn) = 'committed'"));
         }
+        cluster.stop("a"); // Uploads the remaining records.
+        cluster.run("b", "RESTORE FROM '" + backups + "' TO '" + directory.resolve("copy") + "'");
+        assertEquals("4", once(cluster.url("copy"), "SELECT count(DISTINCT id) FROM t"));
+        once(cluster.url("copy"), "DELETE FROM t");
     }
 
     @Test
@@ -203,6 +208,7 @@ class ClusterTest {
                     "CREATE TABLE t AS SELECT 1 AS x; CREATE PUBLICATION p FOR TABLE t TO " + lake
                             + " EVERY INTERVAL '1' SECOND"));
             awaitPublished();
+            cluster.await(() -> tryRun(pool, "PUBLISH TABLE t TO " + lake + " WITH (takeover = true)"));
             assertEquals("", cluster.run(follower, "TABLE information_schema.tarn_publications"));
             assertFails(
                     "25006", cluster.address("sql " + cluster.leader()), () -> cluster.run(follower, "DELETE FROM t"));

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
@@ -23,6 +24,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
 public final class BindContext {
@@ -34,8 +36,9 @@ public final class BindContext {
     /** The maximum width of a select list or a join. */
     public static final int MAX_COLUMNS = 10_000;
 
-    private static final Set<String> STATEFUL_FUNCTIONS =
-            Set.of("nextval", "currval", "lastval", "setval", "pg_get_sequence_data", "set_config", "setseed");
+    /** The volatile functions that change nothing, apart from the random ones. */
+    private static final Set<String> OBSERVING_FUNCTIONS = Set.of(
+            "clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
 
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
     private static final Set<String> EXTENSION_FUNCTIONS =
@@ -48,6 +51,7 @@ public final class BindContext {
     private final PrivilegeCollector privileges;
     private NameResolver names;
     private References references = new References();
+    private @Nullable EvaluationContext statement;
     private int depth;
     private int sideEffects;
     private boolean locksRows;
@@ -111,7 +115,7 @@ public final class BindContext {
         return locksRows;
     }
 
-    /** Returns whether the statement uses a sequence or changes the session, and therefore must not run lazily. */
+    /** Returns whether the statement calls a function that may change state, and therefore must not run lazily. */
     public boolean isStateful() {
         return stateful;
     }
@@ -138,6 +142,21 @@ public final class BindContext {
         } finally {
             names = outerNames;
             references = outerReferences;
+        }
+    }
+
+    /** Sets the execution that causes the statement to be planned. */
+    public void setStatement(EvaluationContext statement) {
+        this.statement = statement;
+    }
+
+    /** Analyzes SQL with the values that its literals have during planning. See {@link Coercer#fixLiterals}. */
+    public <T extends @Nullable Object> T withFixedLiterals(Supplier<T> analysis) {
+        coercer.fixLiterals(statement);
+        try {
+            return analysis.get();
+        } finally {
+            coercer.fixLiterals(null);
         }
     }
 
@@ -185,8 +204,16 @@ public final class BindContext {
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
-        stateful |= STATEFUL_FUNCTIONS.contains(name) || name.contains("_advisory_");
-        sideEffects += call.function().volatility() == Volatility.VOLATILE ? 1 : 0;
+        if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
+            for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
+                Coercer.requireSameFields(
+                        arguments.get(i).type(), call.argumentTypes().get(i));
+            }
+        }
+        if (call.function().volatility() == Volatility.VOLATILE) {
+            sideEffects++;
+            stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
+        }
         return call;
     }
 

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -13,6 +14,7 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
@@ -21,6 +23,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -37,6 +40,7 @@ public final class RowScope implements Scope {
      * @param source the item's syntax, or null outside a query
      * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
      *     constant. They are NULL only if an outer join found no row.
+     * @param rowType the table or view that names the fields of a whole-row value, or null if the columns do
      */
     public record Relation(
             @Nullable String name,
@@ -44,7 +48,19 @@ public final class RowScope implements Scope {
             @Nullable TableDef table,
             @Nullable TableReference source,
             List<OutputColumn> columns,
-            List<Expr> hidden) {
+            List<Expr> hidden,
+            @Nullable SchemaObject rowType) {
+        /** Creates an item that is not a view. */
+        public Relation(
+                @Nullable String name,
+                @Nullable String schema,
+                @Nullable TableDef table,
+                @Nullable TableReference source,
+                List<OutputColumn> columns,
+                List<Expr> hidden) {
+            this(name, schema, table, source, columns, hidden, table);
+        }
+
         private boolean matches(QualifiedName qualifier) {
             QualifiedName prefix = qualifier.qualifier();
             return qualifier.last().text().equals(name)
@@ -61,6 +77,9 @@ public final class RowScope implements Scope {
     private final List<Relation> relations = new ArrayList<>();
     /** The columns that need no qualifier, in the order of {@code *}. */
     private final List<OutputColumn> visible = new ArrayList<>();
+
+    /** The join and WHERE conditions that the row satisfies, innermost first. */
+    private final List<Recheck.Condition> conditions = new ArrayList<>(1);
 
     private int width;
 
@@ -171,8 +190,19 @@ public final class RowScope implements Scope {
                             item.table,
                             item.source,
                             shiftAll.apply(item.columns),
-                            item.hidden.stream().map(shift).toList()),
+                            item.hidden.stream().map(shift).toList(),
+                            item.rowType),
                     true);
+        }
+        for (Recheck.Condition condition : side.conditions) {
+            int range = condition.nullEnd() == 0 ? 0 : offset;
+            conditions.add(
+                    offset == 0 && !nullExtended
+                            ? condition
+                            : new Recheck.Condition(
+                                    shift.apply(condition.test()),
+                                    condition.nullStart() + range,
+                                    condition.nullEnd() + range));
         }
         List<OutputColumn> columns = shiftAll.apply(side.visible);
         visible.addAll(columns);
@@ -201,6 +231,40 @@ public final class RowScope implements Scope {
         rest.relations.remove(relations.indexOf(item));
         rest.visible.removeAll(item.columns);
         return rest;
+    }
+
+    /** Records a join condition for {@link #recheck}. */
+    public void addCondition(Recheck.Condition condition) {
+        conditions.add(condition);
+    }
+
+    /** Records the condition of WHERE for {@link #recheck}, and returns it. */
+    public Expr where(Expr condition) {
+        conditions.add(Recheck.Condition.rejecting(condition));
+        return condition;
+    }
+
+    /**
+     * Creates the recheck of a projection of this row, adding the columns that it needs.
+     *
+     * @param locked the base tables whose rows are locked
+     * @param nullExtends whether an outer join keeps a row that no longer matches
+     */
+    public Recheck recheck(List<Relation> locked, Projection outputs, boolean nullExtends) {
+        List<Recheck.LockedTable> tables = new ArrayList<>();
+        for (Relation relation : locked) {
+            tables.add(new Recheck.LockedTable(
+                    Objects.requireNonNull(relation.table),
+                    ((ColumnRef) relation.hidden.get(0)).index() - relation.columns.size(),
+                    outputs.add(relation.hidden.get(0)),
+                    outputs.add(relation.hidden.get(1))));
+        }
+        List<Recheck.Condition> tests = nullExtends
+                ? conditions
+                : conditions.stream()
+                        .map(condition -> Recheck.Condition.rejecting(condition.test()))
+                        .toList();
+        return new Recheck(width, tables, tests, outputs.expressions(), outputs::add);
     }
 
     public int width() {
@@ -283,7 +347,12 @@ public final class RowScope implements Scope {
                 && relation.columns.size() == 1) {
             return relation.columns.get(0).expr();
         }
-        Expr row = rowOf(relation.columns);
+        List<OutputColumn> fields = new ArrayList<>(relation.columns);
+        for (int i = 0; relation.rowType != null && i < fields.size(); i++) {
+            fields.set(
+                    i, fields.get(i).withLabel(relation.rowType.columns().get(i).name()));
+        }
+        Expr row = rowOf(fields);
         if (relation.hidden.isEmpty() || !relation.hidden.get(0).nullable()) {
             return row;
         }

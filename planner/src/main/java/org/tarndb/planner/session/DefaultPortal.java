@@ -3,12 +3,14 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -31,6 +33,7 @@ final class DefaultPortal implements Portal {
     private final IntPredicate binaryColumns;
     private final Cancellation cancellation;
     private Lifetime lifetime = Lifetime.UNTIL_TRANSACTION_END;
+    private long number;
     private String command = "";
     private boolean started;
     private boolean failed;
@@ -60,6 +63,24 @@ final class DefaultPortal implements Portal {
         this.lifetime = lifetime;
     }
 
+    /** Returns the position of a named portal in the order of creation. */
+    long number() {
+        return number;
+    }
+
+    void setNumber(long number) {
+        this.number = number;
+    }
+
+    /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
+    void buffer(UnaryOperator<Rows> materialize) {
+        if (rows != null && !failed) {
+            failed = true;
+            rows = materialize.apply(rows);
+            failed = false;
+        }
+    }
+
     Footprint footprint() {
         long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
@@ -71,18 +92,40 @@ final class DefaultPortal implements Portal {
         return statement.footprint().plus(bytes);
     }
 
-    /** Executes the statement on the first call. Later calls only check that more rows can be fetched. */
-    void run() {
+    /**
+     * Executes the statement on the first call. Later calls only check that more rows can be fetched.
+     *
+     * @param onDemand whether the caller may stop reading at any row
+     */
+    void run(boolean onDemand) {
         if (failed || (started && !command.isEmpty() && statement.columns().isEmpty())) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
         }
         if (!started) {
             skip(statement.command());
             failed = true;
-            Result result = statement.execute(parameters, cancellation);
+            Result result = execute(onDemand);
             failed = false;
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
+        }
+    }
+
+    private Result execute(boolean onDemand) {
+        DefaultPreparedSql prepared = statement.prepared();
+        // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
+        if (!onDemand
+                || prepared == null
+                || prepared.planned().plan() instanceof CommandPlan
+                || lifetime != Lifetime.UNTIL_TRANSACTION_END
+                || prepared.session().transaction().commitsEachStatement()) {
+            return statement.execute(parameters, cancellation);
+        }
+        prepared.session().setFetchesOnDemand(true);
+        try {
+            return statement.execute(parameters, cancellation);
+        } finally {
+            prepared.session().setFetchesOnDemand(false);
         }
     }
 
@@ -106,13 +149,30 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         if (rows != null) {
             failed = true;
-            cancellation.throwIfCancelled();
-            if (!rows.next()) {
+            if (rows.isStreaming() || !isCommand()) {
+                cancellation.throwIfCancelled();
+            }
+            if (!advance(rows)) {
                 close();
             }
             failed = false;
         }
         return rows;
+    }
+
+    /** Returns whether the statement is a command, such as BACKUP, which a late cancel request cannot undo. */
+    private boolean isCommand() {
+        DefaultPreparedSql prepared = statement.prepared();
+        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+    }
+
+    private boolean advance(Rows source) {
+        try {
+            return source.next();
+        } catch (TarnException e) {
+            DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
+            throw prepared.session().identity().redact(e, prepared);
+        }
     }
 
     @Override

@@ -10,10 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.BinaryCopyStream;
@@ -32,9 +40,11 @@ import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.constraint.SessionRowEvaluator;
+import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -45,9 +55,11 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
+import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -55,6 +67,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
@@ -101,7 +114,12 @@ public final class DefaultSession implements Session {
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;
 
+    private long maxRows;
+
     private @Nullable StatementContext running;
+    /** Whether a cursor is opening a query, whose locks and side effects then occur only for the fetched rows. */
+    private boolean fetchesOnDemand;
+
     private boolean closed;
     private volatile boolean clusterConsole;
 
@@ -116,7 +134,10 @@ public final class DefaultSession implements Session {
         RetainedMemory.Account retained = engine.retainedMemory().newAccount();
         this.objects = new SessionObjects(retained);
         this.transaction = new SessionTransaction(
-                engine.database(), retained, new SessionRowEvaluator(engine.checks(), this::currentContext));
+                engine.database(),
+                retained,
+                new SessionRowEvaluator(engine.checks(), this::currentContext),
+                () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
                 retained,
@@ -154,6 +175,11 @@ public final class DefaultSession implements Session {
         try {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
+            // The statement may be valid for the definition that a running migration is about to commit.
+            TableDef target = targetOf(parsed, transaction::view, e);
+            if (target != null && transaction.awaitDdl(target, cancellation)) {
+                return plan(parsed, cancellation);
+            }
             if (!engine.database().isReplicated() || !parsed.readsReplicatedData()) {
                 throw e;
             }
@@ -163,13 +189,33 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Returns the table that a statement writes to, if another definition of it could avoid a planning error. */
+    private static @Nullable TableDef targetOf(ParsedStatement parsed, Supplier<ReadView> view, TarnException error) {
+        Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
+        QualifiedName name = body instanceof DmlStatement dml ? dml.table() : null;
+        return name != null
+                        && name.parts().size() <= 2
+                        && error.code().sqlState().matches("(22|42)...")
+                        && error.code() != ErrorCode.INSUFFICIENT_PRIVILEGE
+                        && new NameResolver(view.get().catalog(), parsed.path()).find(name) instanceof TableDef table
+                ? table
+                : null;
+    }
+
     private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            return plan(parsed, transaction.view(), context);
+            return plan(parsed, planningView(parsed), context);
         } finally {
             context.close();
         }
+    }
+
+    /** Keeps COMMIT and ROLLBACK runnable if the transaction's catalog changes conflict with another commit. */
+    ReadView planningView(ParsedStatement parsed) {
+        return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
+                ? engine.database().confirmed()
+                : transaction.view();
     }
 
     /** Returns whether a plan is valid for the next statement. */
@@ -287,8 +333,13 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Returns the shorter of the caller's timeout and {@code statement_timeout}, or 0 for none. */
     private long limitNanos(long timeoutNanos) {
-        return timeoutNanos == 0 ? settings.timeoutNanos() : Math.max(0, timeoutNanos);
+        if (timeoutNanos == NO_TIMEOUT) {
+            return 0;
+        }
+        long setting = settings.timeoutNanos();
+        return timeoutNanos == 0 || setting == 0 ? Math.max(timeoutNanos, setting) : Math.min(timeoutNanos, setting);
     }
 
     /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
@@ -325,6 +376,8 @@ public final class DefaultSession implements Session {
                 statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
         StatementContext context = context(prepared.planArguments(parameters), cancellation);
         context.setCopyStreams(copyInput, copyOutput, binaryCopy);
+        transaction.beforeStatement(context);
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
         Pin pin = pinFor(prepared);
         Result result = null;
         try {
@@ -335,6 +388,8 @@ public final class DefaultSession implements Session {
             if (transaction.commitsEachStatement()) {
                 settings.endTransaction(result != null);
                 transaction.locks().releaseTransactionLocksAfter(0);
+            } else if (result == null) {
+                settings.rollbackTo(settingsBefore);
             }
             if (result == null || result.rows() == null || !result.rows().isStreaming()) {
                 pin.close();
@@ -404,7 +459,7 @@ public final class DefaultSession implements Session {
             return false;
         }
         if (plan instanceof CommandPlan) {
-            return prepared.parsed().statement() instanceof Backup;
+            return prepared.parsed().statement() instanceof Backup backup && backup.kind() == Backup.Kind.BACKUP_TO;
         }
         return plan instanceof QueryPlan ? prepared.parsed().readsReplicatedData() : database.isLeader();
     }
@@ -415,29 +470,61 @@ public final class DefaultSession implements Session {
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(plan.open(view, context));
+        return Result.ofRows(
+                plan instanceof EagerQueryPlan eager && fetchesOnDemand
+                        ? eager.openLazily(view, context)
+                        : plan.open(view, context));
     }
 
     /**
-     * Executes SELECT ... FOR UPDATE or FOR SHARE. It runs as a writing statement and then, like any query, waits until
+     * Executes a query with a locking clause. It runs as a writing statement and then, like any query, waits until
      * the data that it read is confirmed.
      */
     private Result lock(DefaultPreparedSql prepared, StatementContext context) {
         Rows rows = run(prepared.sql(), context.cancellation(), scope -> {
-            StatementPlan plan = currentPlan(prepared, scope.view(), context);
-            return plan instanceof LockingPlan locking
-                    ? locking.open(scope, context)
+            StatementPlan plan = lockedPlan(prepared, scope, context);
+            Rows locked = plan instanceof LockingPlan locking
+                    ? open(locking, prepared.sql(), scope, context)
                     : ((QueryPlan) plan).open(scope.view(), context);
+            if (!transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
+            }
+            return locked;
         });
-        if (!transaction.commitsEachStatement()) {
-            transaction.viewForQuery(context.cancellation());
-        }
         return Result.ofRows(rows);
+    }
+
+    /** Locks only the rows that the client reads, unless the query also writes. */
+    private Rows open(LockingPlan plan, String sql, StatementScope scope, StatementContext context) {
+        if ((!fetchesOnDemand && maxRows == 0) || plan.writes()) {
+            return plan.open(scope, context);
+        }
+        Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
+        if (!fetchesOnDemand) {
+            return materialize(rows, maxRows);
+        }
+        Transaction current = transaction.current();
+        return new ForwardingRows(rows) {
+            @Override
+            public boolean next() {
+                return current.resume(sql, scope, rows::next);
+            }
+
+            @Override
+            public void close() {
+                rows.close();
+            }
+        };
+    }
+
+    @Override
+    public void setMaxRows(long maxRows) {
+        this.maxRows = maxRows;
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context) {
         return run(prepared.sql(), context.cancellation(), scope -> {
-            DmlPlan plan = (DmlPlan) currentPlan(prepared, scope.view(), context);
+            DmlPlan plan = (DmlPlan) lockedPlan(prepared, scope, context);
             Result result = plan.run(scope, context);
             if (result.rows() != null && !transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed();
@@ -449,9 +536,9 @@ public final class DefaultSession implements Session {
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
         CommandPlan plan;
         try (Pin pin = engine.database().stores().pin()) {
-            plan = (CommandPlan) currentPlan(prepared, transaction.view(), context);
+            plan = (CommandPlan) currentPlan(prepared, planningView(prepared.parsed()), context);
         }
-        return plan.execute(new CommandSession(this, prepared.parsed(), context));
+        return plan.execute(new CommandSession(this, prepared, context));
     }
 
     /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
@@ -497,6 +584,25 @@ public final class DefaultSession implements Session {
         }
     }
 
+    /** Returns a writing statement's plan after locking its target tables, which may restart it (rule S3). */
+    StatementPlan lockedPlan(DefaultPreparedSql prepared, StatementScope scope, StatementContext context) {
+        StatementPlan plan;
+        try {
+            plan = currentPlan(prepared, scope.view(), context);
+        } catch (TarnException e) {
+            TableDef target = targetOf(prepared.parsed(), scope::view, e);
+            if (target != null) {
+                scope.lockTarget(target, searchPath());
+            }
+            throw e;
+        }
+        List<TableDef> targets = prepared.planned().targets();
+        for (int i = 0; i < targets.size(); i++) {
+            scope.lockTarget(targets.get(i), searchPath());
+        }
+        return plan;
+    }
+
     /** Returns a plan that is valid for the view, replanning the statement if necessary. */
     private StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         PlannedStatement planned = prepared.planned();
@@ -524,13 +630,13 @@ public final class DefaultSession implements Session {
 
     @Override
     public @Nullable ScramVerifier passwordVerifier(String name) {
-        UserDef user = engine.database().confirmedVersion().catalog().access().user(name);
+        UserDef user = engine.database().confirmedVersion().catalog().access().user(Identifier.truncate(name));
         return user == null || user.verifier() == null ? null : ScramVerifier.parse(user.verifier());
     }
 
     @Override
     public void logIn(String user) {
-        identity.logIn(user);
+        identity.logIn(Identifier.truncate(user));
     }
 
     SessionIdentity identity() {
@@ -580,6 +686,10 @@ public final class DefaultSession implements Session {
         copyOutput = output;
     }
 
+    void setFetchesOnDemand(boolean onDemand) {
+        fetchesOnDemand = onDemand;
+    }
+
     void setBinaryCopy(@Nullable BinaryCopyStream stream) {
         binaryCopy = stream;
     }
@@ -626,12 +736,25 @@ public final class DefaultSession implements Session {
     private void endTransaction(Runnable commit) {
         boolean committed = false;
         try {
+            bufferHeldCursors();
             commit.run();
             committed = true;
         } catch (TarnException e) {
             throw identity.redact(e, null);
         } finally {
             afterTransaction(committed);
+        }
+    }
+
+    /** Completes the queries of cursors that outlive the transaction. An error in one rolls the transaction back. */
+    private void bufferHeldCursors() {
+        try {
+            if (!transaction.hasFailed()) {
+                objects.bufferHeldCursors(rows -> materialize(rows, 0));
+            }
+        } catch (RuntimeException | Error e) {
+            transaction.rollback();
+            throw e;
         }
     }
 
@@ -650,13 +773,16 @@ public final class DefaultSession implements Session {
     @Override
     public SessionSavepoint setSavepoint(@Nullable String name) {
         requireOpen();
-        return transaction.setSavepoint(name);
+        return transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
     }
 
     @Override
     public void rollbackTo(SessionSavepoint savepoint) {
         requireOpen();
         transaction.rollbackTo(savepoint);
+        TransactionSavepoint target = (TransactionSavepoint) savepoint;
+        objects.closePortalsAfter(target.lastPortalNumber());
+        settings.rollbackTo(target.settings());
     }
 
     @Override
@@ -688,6 +814,16 @@ public final class DefaultSession implements Session {
             transaction.setNext(null, readOnly);
         }
         readOnlyConnection = readOnly;
+    }
+
+    /** Executes SET TRANSACTION, which has no effect outside a transaction. A null argument keeps that mode. */
+    void setTransactionModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
+        requireAccessMode(readOnly);
+        if (!transaction.commitsEachStatement()) {
+            transaction.setNext(isolation, readOnly);
+        } else if (isolation != null || readOnly != null) {
+            warn("SET TRANSACTION can only be used in transaction blocks");
+        }
     }
 
     /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */

@@ -23,6 +23,7 @@ final class FunctionServices implements SessionServices {
     private final DefaultSession session;
     private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
+    private boolean seeded;
     private long lastMicros;
     private Consumer<String> notices = message -> {};
 
@@ -131,6 +132,17 @@ final class FunctionServices implements SessionServices {
             random = new Random(env().entropy().nextLong());
         }
         return random;
+    }
+
+    @Override
+    public void setSeed(long seed) {
+        random().setSeed(seed);
+        seeded = true;
+    }
+
+    @Override
+    public boolean isSeeded() {
+        return seeded;
     }
 
     @Override

@@ -9,7 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -42,6 +46,7 @@ final class SessionTransaction {
     private final Database database;
     private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
+    private final Runnable onAbort;
     private final SessionLocks locks;
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
@@ -73,7 +78,10 @@ final class SessionTransaction {
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
-    SessionTransaction(Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator) {
+    /** Creates the state. {@code onAbort} runs when an error has ended a transaction outside a block. */
+    SessionTransaction(
+            Database database, RetainedMemory.Account retained, RowEvaluator rowEvaluator, Runnable onAbort) {
+        this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;
         this.rowEvaluator = rowEvaluator;
@@ -109,6 +117,7 @@ final class SessionTransaction {
                 commit();
             }
         } finally {
+            startTime = null;
             autoCommit = on; // A failed commit also ends the transaction, so the mode still changes.
         }
     }
@@ -168,30 +177,71 @@ final class SessionTransaction {
         return locks;
     }
 
-    /** Acquires the locks of LOCK TABLE without starting the transaction, which would take its read snapshot. */
-    void lockTable(Map<LockKey, LockMode> requested, boolean nowait, Cancellation cancellation) {
+    /** Executes LOCK TABLE without starting the transaction, which would take its read snapshot. */
+    void lockTable(long tableId, LockMode mode, boolean nowait, Cancellation cancellation) {
         if (commitsEachStatement()) {
             throw new TarnException(
                     ErrorCode.NO_ACTIVE_TRANSACTION, "LOCK TABLE can only be used in transaction blocks");
         }
         requireNotFailed();
-        LockWait timed = lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
-        LockWait wait = nowait ? LockWait.NOWAIT : timed;
         int before = locks.transactionLockCount();
         try {
-            requested.forEach((key, mode) -> locks.lock(SessionLocks.Scope.TRANSACTION, key, mode, wait, cancellation));
-            locks.awaitPreparedCommits(timed, cancellation);
+            lock(tableId, mode, nowait ? LockWait.NOWAIT : lockWait(), cancellation);
+            locks.awaitPreparedCommits(lockWait(), cancellation);
         } catch (TarnException e) {
             locks.releaseTransactionLocksAfter(before);
             throw e;
         }
     }
 
+    /** Excludes DDL on a sequence until the transaction ends (rule S4). Returns false if it is no longer current. */
+    boolean lockSequence(SequenceDef sequence, Cancellation cancellation) {
+        int before = locks.transactionLockCount();
+        lock(sequence.id(), LockMode.ROW_EXCLUSIVE, lockWait(), cancellation);
+        if (locks.transactionLockCount() == before) {
+            return true;
+        }
+        boolean isCurrent = false;
+        try {
+            locks.awaitPreparedDdl(sequence.id(), lockWait(), cancellation);
+            isCurrent = sequence.equals(latestCatalog().object(sequence.id()));
+            return isCurrent;
+        } finally {
+            if (!isCurrent) {
+                locks.releaseTransactionLocksAfter(before);
+            }
+        }
+    }
+
+    /** Waits for any transaction that is altering a table, and returns whether the table has changed. */
+    boolean awaitDdl(TableDef table, Cancellation cancellation) {
+        int before = locks.transactionLockCount();
+        try {
+            lock(table.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation);
+            locks.awaitPreparedDdl(table.id(), lockWait(), cancellation);
+        } finally {
+            locks.releaseTransactionLocksAfter(before);
+        }
+        TableDef current = view().catalog().table(table.id());
+        return current == null || !current.hasSameDefinition(table);
+    }
+
+    private void lock(long objectId, LockMode mode, LockWait wait, Cancellation cancellation) {
+        locks.lock(SessionLocks.Scope.TRANSACTION, LockKey.table(objectId), mode, wait, cancellation);
+    }
+
+    private LockWait lockWait() {
+        return lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
+    }
+
     long lockTimeoutNanos() {
         return lockTimeoutNanos;
     }
 
-    /** Sets the lock timeout of this and later transactions. Zero selects the database's timeout. */
+    /**
+     * Sets the lock timeout of this and later transactions. Zero selects the database's timeout, and
+     * {@link Waits#NO_DEADLINE} disables it.
+     */
     void setLockTimeoutNanos(long nanos) {
         lockTimeoutNanos = nanos;
         if (open != null) {
@@ -284,6 +334,7 @@ final class SessionTransaction {
             setNext(isolation, readOnly);
         }
         inBlock = true;
+        recordStart();
     }
 
     /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
@@ -314,7 +365,7 @@ final class SessionTransaction {
             transaction = beginNew();
             transaction.register();
             open = transaction;
-            startTime = database.env().clock().now();
+            recordStart();
         }
         return transaction;
     }
@@ -357,10 +408,23 @@ final class SessionTransaction {
         nextDurability = null;
     }
 
-    /** Returns the wall-clock start of the open transaction, or null if there is none. */
+    private void recordStart() {
+        if (startTime == null) {
+            startTime = database.env().clock().now();
+        }
+    }
+
+    /** Takes the start time of the transaction from its first statement, even if that statement accesses no data. */
+    void beforeStatement(StatementContext context) {
+        if (startTime == null && !commitsEachStatement()) {
+            startTime = context.statementTime();
+        }
+    }
+
+    /** Returns the wall-clock start of the transaction, or null if each statement is its own transaction. */
     @Nullable
     Instant startTime() {
-        return open == null ? null : startTime;
+        return startTime;
     }
 
     @Nullable
@@ -395,6 +459,8 @@ final class SessionTransaction {
         abort();
         if (inBlock) {
             blockFailure = error;
+        } else {
+            onAbort.run();
         }
     }
 
@@ -450,6 +516,7 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
+        startTime = null;
         keepSavepoints(0);
     }
 
@@ -496,20 +563,29 @@ final class SessionTransaction {
         }
     }
 
-    TransactionSavepoint setSavepoint(@Nullable String name) {
+    TransactionSavepoint setSavepoint(@Nullable String name, SessionSettings.Snapshot settings, long lastPortalNumber) {
         requireBlock();
         Savepoint undoPoint = current().savepoint();
         long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
         if (!savepoints.isEmpty()) {
             TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
             totalBytes += previous.totalBytes() + previous.undoPoint().bytesNotIn(undoPoint);
+            if (!previous.settings().equals(settings)) {
+                totalBytes += previous.settings().sizeBytes();
+            }
         }
         if (totalBytes > MAX_SAVEPOINT_BYTES) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
                     .withHint("Release some with RELEASE SAVEPOINT.");
         }
-        TransactionSavepoint savepoint =
-                new TransactionSavepoint(++lastSavepointId, name, undoPoint, locks.transactionLockCount(), totalBytes);
+        TransactionSavepoint savepoint = new TransactionSavepoint(
+                ++lastSavepointId,
+                name,
+                undoPoint,
+                locks.transactionLockCount(),
+                settings,
+                lastPortalNumber,
+                totalBytes);
 
         retained.resize(savepointBytes(), totalBytes);
         savepoints.add(savepoint);
@@ -555,6 +631,13 @@ final class SessionTransaction {
     }
 
     /** A savepoint. {@code totalBytes} estimates its size together with all earlier ones. */
-    record TransactionSavepoint(int id, @Nullable String name, Savepoint undoPoint, int lockCount, long totalBytes)
+    record TransactionSavepoint(
+            int id,
+            @Nullable String name,
+            Savepoint undoPoint,
+            int lockCount,
+            SessionSettings.Snapshot settings,
+            long lastPortalNumber,
+            long totalBytes)
             implements SessionSavepoint {}
 }

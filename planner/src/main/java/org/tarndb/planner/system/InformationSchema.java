@@ -45,6 +45,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseStatus;
+import org.tarndb.txn.backup.Archiver;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.history.HistoryStatus;
 
 /**
@@ -96,7 +98,8 @@ public final class InformationSchema {
 
     /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
     public PgObjects describe(Catalog catalog) {
-        return descriptions.get(catalog, unused -> {
+        PgObjects objects = descriptions.getIfPresent(catalog);
+        if (objects == null) {
             Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
@@ -104,8 +107,10 @@ public final class InformationSchema {
                             view.columns().stream()
                                     .map(column -> new ColumnDef(column.name(), column.type(), true, null))
                                     .toList()));
-            return new PgObjects(catalog, views);
-        });
+            objects = new PgObjects(catalog, views);
+            descriptions.put(catalog, objects);
+        }
+        return objects;
     }
 
     /** Registers a view. The {@code rows} function appends the view's rows to a list. */
@@ -334,7 +339,9 @@ public final class InformationSchema {
         TypeKind kind = type.kind();
 
         boolean decimal = kind == TypeKind.DECIMAL;
-        Long precision = type.precision() == SqlType.UNSPECIFIED ? null : Long.valueOf(type.precision());
+        Long precision = type.precision() == SqlType.UNSPECIFIED || type.equals(SqlType.NAME)
+                ? null
+                : Long.valueOf(type.precision());
         String identity = column.generation() == ColumnDef.Generation.IDENTITY_ALWAYS ? "ALWAYS" : "BY DEFAULT";
         return withOptions(
                 column.isIdentity() ? catalog(context).sequenceOf(table, column.name()) : null,
@@ -342,7 +349,7 @@ public final class InformationSchema {
                 table.name().schema(),
                 table.name().name(),
                 column.name(),
-                (long) ordinal + 1,
+                (long) table.columnNumber(ordinal),
                 column.displayedDefault(),
                 yesNo(column.nullable()),
                 kind.sqlName(),
@@ -510,15 +517,22 @@ public final class InformationSchema {
                 bigint("journal_bytes"),
                 bigint("journal_records"),
                 bigint("journal_forces"),
-                text("checkpoint_error"));
+                text("checkpoint_error"),
+                bigint("backup_bytes_done"),
+                bigint("backup_bytes_total"),
+                bigint("archived_csn"),
+                bigint("archive_pending_bytes"),
+                text("archive_error"));
         add("tarn_database", columns, (context, rows) -> {
             if (database != null) {
-                rows.add(statusRow(database.status()));
+                rows.add(statusRow(database.status(), database.backups()));
             }
         });
     }
 
-    private static @Nullable Object[] statusRow(DatabaseStatus status) {
+    private static @Nullable Object[] statusRow(DatabaseStatus status, Backups backups) {
+        Archiver archiver = backups.archiver();
+        TarnException archiveError = archiver == null ? null : archiver.lastError();
         HistoryStatus history = status.history();
         TarnException checkpointError = status.checkpointError();
         boolean empty = history.versions() == 0;
@@ -538,6 +552,11 @@ public final class InformationSchema {
                 status.journalBytes(),
                 status.journal().records(),
                 status.journal().forces(),
-                checkpointError == null ? null : checkpointError.primaryMessage());
+                checkpointError == null ? null : checkpointError.primaryMessage(),
+                backups.doneBytes(),
+                backups.totalBytes(),
+                archiver == null ? null : archiver.archivedCsn(),
+                archiver == null ? 0L : archiver.pendingBytes(),
+                archiveError == null ? null : archiveError.primaryMessage());
     }
 }

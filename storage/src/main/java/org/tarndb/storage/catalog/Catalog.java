@@ -234,13 +234,18 @@ public final class Catalog {
         return lastObjectId;
     }
 
-    /** Returns the explicitly set properties, keyed by {@link DatabaseProperty} name. */
+    /** Returns the explicitly set properties, keyed by {@link DatabaseProperty} name or {@link #takeoverKey}. */
     public SortedMap<String, String> properties() {
         return properties;
     }
 
     public @Nullable String property(DatabaseProperty property) {
         return properties.get(property.name());
+    }
+
+    /** Returns the name of the internal property that records a takeover of published tables by this database. */
+    public static String takeoverKey(String takeoverId) {
+        return "takeover " + takeoverId;
     }
 
     /** Returns a copy with the property set. A null value restores the default. */
@@ -252,6 +257,12 @@ public final class Catalog {
             changed.put(name, value);
         }
         return new Catalog(schemas, objectsById, lastObjectId, changed, publications, comments, access);
+    }
+
+    /** Returns the catalog for a copy of the database, which must not write to the archive of the original. */
+    public Catalog withoutArchive() {
+        return withProperty(DatabaseProperty.ARCHIVE.name(), null)
+                .withProperty(DatabaseProperty.ARCHIVE_OBJECT_STORE.name(), null);
     }
 
     /** Returns the publications by name. */

@@ -27,6 +27,7 @@ public final class TableDef implements SchemaObject {
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
     private final List<ForeignKeyDef> foreignKeys;
+    private final List<Integer> droppedColumnNumbers;
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
     private final List<IndexEntries> entries;
@@ -61,6 +62,7 @@ public final class TableDef implements SchemaObject {
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
+        this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.schemas = builder.schemas != null
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
@@ -81,6 +83,7 @@ public final class TableDef implements SchemaObject {
                 .options(options)
                 .checks(checks)
                 .foreignKeys(foreignKeys)
+                .droppedColumnNumbers(droppedColumnNumbers)
                 .schemas(schemas);
     }
 
@@ -190,6 +193,20 @@ public final class TableDef implements SchemaObject {
         return schemas.layout();
     }
 
+    /** Returns the {@linkplain #columnNumber numbers} of the dropped columns in ascending order. */
+    public List<Integer> droppedColumnNumbers() {
+        return droppedColumnNumbers;
+    }
+
+    @Override
+    public int columnNumber(int ordinal) {
+        int number = ordinal + 1;
+        for (int dropped : droppedColumnNumbers) {
+            number += dropped <= number ? 1 : 0;
+        }
+        return number;
+    }
+
     RowSchemas schemas() {
         return schemas;
     }
@@ -247,32 +264,20 @@ public final class TableDef implements SchemaObject {
     }
 
     /**
-     * Returns whether rows written under an earlier definition of this table are still valid. Their row schema must be
-     * readable, and every NOT NULL column must be guaranteed to have a value.
+     * Returns whether another version of this table has the same name, row format, columns, primary key and checks.
+     * These are the properties that cannot change while another transaction writes to the table (I9).
      */
-    public boolean acceptsRowsOf(TableDef earlier) {
-        if (columns.equals(earlier.columns) && schemas == earlier.schemas) {
-            return true;
-        }
-        if (!schemas.canRead(earlier.schemas)) {
-            return false;
-        }
-        for (int i = 0; i < columns.size(); i++) {
-            if (!columns.get(i).nullable()
-                    && !earlier.excludesNull(schemas.columns().get(i))) {
-                return false;
-            }
-        }
-        return true;
+    public boolean hasSameDefinition(TableDef other) {
+        return this == other
+                || (layout().schemaId() == other.layout().schemaId()
+                        && name().equals(other.name())
+                        && columns.equals(other.columns)
+                        && primaryKey().equals(other.primaryKey())
+                        && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 
-    private boolean excludesNull(RowSchemas.Column column) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (schemas.columns().get(i).id() == column.id()) {
-                return !columns.get(i).nullable();
-            }
-        }
-        return column.missingValue() != null;
+    private List<String> conditions() {
+        return checks().stream().map(CheckDef::sql).toList();
     }
 
     TableDef withIndex(IndexDef index) {
@@ -363,6 +368,7 @@ public final class TableDef implements SchemaObject {
         private SortedMap<String, String> options = Collections.emptySortedMap();
         private List<CheckDef> checks = List.of();
         private List<ForeignKeyDef> foreignKeys = List.of();
+        private List<Integer> droppedColumnNumbers = List.of();
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, TableName name) {
@@ -412,6 +418,11 @@ public final class TableDef implements SchemaObject {
         }
 
         /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
+        Builder droppedColumnNumbers(List<Integer> changed) {
+            droppedColumnNumbers = changed;
+            return this;
+        }
+
         Builder schemas(RowSchemas changed) {
             schemas = changed;
             return this;

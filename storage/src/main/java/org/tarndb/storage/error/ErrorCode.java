@@ -88,6 +88,7 @@ public enum ErrorCode {
     INVALID_FOREIGN_KEY(1205, "42830", false),
     /** The object cannot be dropped without CASCADE because other objects depend on it. */
     DEPENDENT_OBJECTS(1206, "2BP01", false),
+    RESTRICT_VIOLATION(1207, "23001", false),
     /** A value was supplied for a generated column or for an identity column that is GENERATED ALWAYS. */
     GENERATED_ALWAYS(1250, "428C9", false),
     SEQUENCE_LIMIT_EXCEEDED(1251, "2200H", false),
@@ -162,6 +163,10 @@ public enum ErrorCode {
     BAD_COPY_FILE_FORMAT(1561, "22P04", false),
     BACKUP_TARGET_NOT_EMPTY(1510, "42710", false),
     TOO_MANY_OPEN_FILES(1511, "53000", true),
+    BACKUP_NOT_FOUND(1512, "42704", false),
+    BACKUP_IN_PROGRESS(1513, "55006", true),
+    /** The archive is incomplete or damaged, or ends before the recovery target. */
+    RECOVERY_TARGET_UNREACHABLE(1514, "55000", false),
     /** An application callback threw an exception, which is attached as the cause. */
     LISTENER_FAILED(1530, "38000", false),
 

@@ -37,7 +37,7 @@ public final class ForeignKeyEnforcer {
          *
          * @throws TarnException SERIALIZATION_FAILURE if the row differs from the transaction's read snapshot
          */
-        byte @Nullable [] lockLatest(TableDef table, byte[] key);
+        byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode);
 
         void delete(TableDef table, byte[] key, byte[] row);
 
@@ -49,6 +49,7 @@ public final class ForeignKeyEnforcer {
     private final OriginalRows originalRows;
     private final ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
+    private final Map<Long, ForeignKeyMapping> lockedMappings = new HashMap<>(4);
     private final PendingKeys addedReferences;
     private final PendingKeys removedKeys;
 
@@ -86,13 +87,13 @@ public final class ForeignKeyEnforcer {
         trackReferences(table, null, row);
     }
 
-    /** Records an update. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    /** Records an update. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         trackKeyRemoval(table, key, oldRow, newRow);
         trackReferences(table, oldRow, newRow);
     }
 
-    /** Records a deletion. Throws FOREIGN_KEY_VIOLATION if a RESTRICT rule forbids it. */
+    /** Records a deletion. Throws RESTRICT_VIOLATION if a RESTRICT rule forbids it. */
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
         trackKeyRemoval(table, key, oldRow, null);
     }
@@ -115,7 +116,9 @@ public final class ForeignKeyEnforcer {
             ForeignKeyMapping mapping = mapping(new ForeignKeyReference(table, foreignKey));
             byte[] key = mapping.referencedBy(newRow);
             if (key != null && (oldRow == null || !Arrays.equals(key, mapping.existingReference(oldRow)))) {
-                addedReferences.addIfImmediate(mapping, key);
+                if (!statement.transaction().constraintModes().isDeferred(foreignKey)) {
+                    addCheck(addedReferences, mapping, key);
+                }
             }
         }
     }
@@ -127,10 +130,13 @@ public final class ForeignKeyEnforcer {
             }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] key = mapping.keyOf(oldRow);
-            if (key == null || (newRow != null && Arrays.equals(key, mapping.keyOf(newRow)))) {
+            if (key == null || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
                 continue;
             }
-            lockForRemoval(mapping, key);
+            mapping = lockTables(mapping);
+            if (mapping == null) {
+                continue;
+            }
             removedKeys.addIfImmediate(mapping, key);
             byte[] before = originalRows.atStart(table, rowKey, oldRow);
             byte[] originalKey = before == null ? null : mapping.keyOf(before);
@@ -138,9 +144,11 @@ public final class ForeignKeyEnforcer {
         }
     }
 
-    /** Prevents new references to a key. Only the writers of the referencing table can add them. */
-    private void lockForRemoval(ForeignKeyMapping mapping, byte[] key) {
-        statement.lockKey(mapping.referencing(), mapping.lockKey(key), LockMode.EXCLUSIVE);
+    /** As in PostgreSQL, an ON UPDATE rule also applies if the new key is equal but written differently. */
+    private static boolean keepsKey(ForeignKeyMapping mapping, byte[] key, byte[] oldRow, byte[] newRow) {
+        return Arrays.equals(key, mapping.keyOf(newRow))
+                && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION
+                        || mapping.haveIdenticalKeys(oldRow, newRow));
     }
 
     private void applyRule(KeyRemoval removal, byte[] rowKey) {
@@ -154,6 +162,28 @@ public final class ForeignKeyEnforcer {
     private ForeignKeyMapping mapping(ForeignKeyReference reference) {
         return mappings.computeIfAbsent(
                 reference.key().id(), id -> ForeignKeyMapping.of(statement.catalog(), reference));
+    }
+
+    /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
+    private @Nullable ForeignKeyMapping lockTables(ForeignKeyMapping mapping) {
+        return lockedMappings.computeIfAbsent(mapping.key().id(), id -> {
+            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.ROW_SHARE);
+            statement.lock(LockKey.table(mapping.referenced().id()), LockMode.ROW_SHARE);
+            Catalog catalog = statement.catalog();
+            if (catalog.table(mapping.referencing().id()) == mapping.referencing()
+                    && catalog.table(mapping.referenced().id()) == mapping.referenced()) {
+                return mapping;
+            }
+            mappings.remove(id);
+            return mappingIn(catalog, id, mapping.referenced().id());
+        });
+    }
+
+    private void addCheck(PendingKeys checks, ForeignKeyMapping mapping, byte[] key) {
+        ForeignKeyMapping locked = lockTables(mapping);
+        if (locked != null) {
+            checks.add(locked, key);
+        }
     }
 
     /** Runs the pending actions of one foreign key, which may queue more. Returns false if none were pending. */
@@ -183,7 +213,7 @@ public final class ForeignKeyEnforcer {
 
     /**
      * Checks the write set at commit against foreign keys that were added online after the rows were written. The
-     * statements took no locks and ran no actions for these keys.
+     * statements ran no checks or actions for these keys.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if a referential action was missed
      */
@@ -191,7 +221,6 @@ public final class ForeignKeyEnforcer {
         collectAll(filter);
         addedReferences.drain(checks::requireKeyExists);
         removedKeys.drain((mapping, key) -> {
-            lockForRemoval(mapping, key);
             try {
                 checks.requireUnreferenced(mapping, key);
             } catch (TarnException e) {
@@ -222,7 +251,7 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
-     * Validates a new foreign key against all rows. Both tables must be locked exclusively.
+     * Validates a new foreign key against all rows. The writers of both tables must be excluded.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -254,7 +283,7 @@ public final class ForeignKeyEnforcer {
         while (rows.next()) {
             byte[] key = rows.value() == WriteSet.DELETED ? null : mapping.referencedBy(rows.value());
             if (key != null && before.get(key) == null) {
-                addedReferences.add(mapping, key);
+                addCheck(addedReferences, mapping, key);
             }
         }
     }
@@ -288,8 +317,11 @@ public final class ForeignKeyEnforcer {
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null || writeSet.isTruncated(tableId)) {
             // The foreign key is this transaction's own, or the removed keys are not in the write set.
-            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARED);
-            checks.requireAllKeysExist(mapping);
+            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
+            ForeignKeyMapping locked = lockTables(mapping);
+            if (locked != null) {
+                checks.requireAllKeysExist(locked);
+            }
             return;
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
@@ -298,7 +330,9 @@ public final class ForeignKeyEnforcer {
             byte[] oldKey = oldRow == null ? null : mappingBefore.keyOf(oldRow);
             byte[] newKey = rows.value() == WriteSet.DELETED ? null : mapping.keyOf(rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
-                removedKeys.add(mapping, oldKey);
+                // The row may have been updated before an online build made its columns a key.
+                statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
+                addCheck(removedKeys, mapping, oldKey);
             }
         }
     }

@@ -20,7 +20,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
  * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
- * prepared or in-progress transaction that could still resolve it.
+ * prepared commit, or any deletion in progress, that could still resolve it.
  */
 final class ReferenceChecks {
     private final RunningStatement statement;
@@ -33,19 +33,23 @@ final class ReferenceChecks {
     }
 
     /**
-     * Locks a referenced key in shared mode and checks that it exists.
+     * Checks that a referenced key exists, and locks its row FOR KEY SHARE.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
-        statement.lockKey(mapping.referenced(), mapping.lockKey(referencedKey), LockMode.SHARED);
         RowLookup rows = mapping.rowsWith(referencedKey);
-        boolean waited = false;
+        byte[] lockedRow = mapping.key().referencesPrimaryKey() ? lockRow(rows, referencedKey) : null;
         while (rows.firstInWriteSet(statement) == null) {
-            DatabaseVersion tip = statement.tip();
             DatabaseVersion confirmed = statement.confirmed();
+            DatabaseVersion tip = statement.tip();
+            FoundRow found = rows.firstUnchanged(statement, tip);
+            if (found != null && !Arrays.equals(found.key(), lockedRow)) {
+                lockedRow = lockRow(rows, found.key());
+                continue;
+            }
             boolean isConfirmed = rows.firstUnchanged(statement, confirmed) != null;
-            if (rows.firstUnchanged(statement, tip) != null) {
+            if (found != null) {
                 if (!isConfirmed) {
                     statement.transaction().advanceReadVersion(tip);
                 }
@@ -55,19 +59,20 @@ final class ReferenceChecks {
             if (referencingRow == null) {
                 return; // The statement has since removed the reference.
             }
-            if (isConfirmed) {
-                statement.awaitConfirmed(tip);
-            } else if (!waited && mapping.key().referencesPrimaryKey()) {
-                waited = true;
-                statement.lock(LockKey.row(mapping.referenced().id(), referencedKey), LockMode.SHARED);
-            } else {
+            if (!isConfirmed) {
                 throw mapping.missingKeyError(referencedKey, referencingRow);
             }
+            statement.awaitConfirmed(tip);
         }
     }
 
+    private byte[] lockRow(RowLookup rows, byte[] rowKey) {
+        statement.lockKey(rows.table(), LockKey.row(rows.table().id(), rowKey), LockMode.FOR_KEY_SHARE);
+        return rowKey;
+    }
+
     /**
-     * Checks every row of the referencing table. Both tables must be locked exclusively.
+     * Checks every row of the referencing table. The writers of both tables must be excluded.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -96,7 +101,7 @@ final class ReferenceChecks {
     }
 
     /**
-     * Checks that no row references a removed key. The caller's exclusive lock on the key prevents new references.
+     * Checks that no row references a removed key. The caller's lock on the referenced row prevents new references.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
@@ -121,14 +126,14 @@ final class ReferenceChecks {
                 return; // Another row now has the key.
             }
             if (own != null) {
-                throw mapping.stillReferencedError(referencedKey, own);
+                throw mapping.stillReferencedError(referencedKey, own, false);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, other, tip, waitedFor, false);
         }
     }
 
     /**
-     * Waits for any transaction that is changing the referencing row, and returns the row's key. Reports a violation if
+     * Waits for any transaction that is deleting the referencing row, and returns the row's key. Reports a violation if
      * the row is confirmed and has already been waited for.
      */
     private byte[] awaitReferencingRow(
@@ -137,7 +142,8 @@ final class ReferenceChecks {
             byte[] referencedKey,
             @Nullable FoundRow referencingRow,
             DatabaseVersion tip,
-            byte @Nullable [] waitedFor) {
+            byte @Nullable [] waitedFor,
+            boolean restrict) {
         if (referencingRow == null) {
             throw TarnException.internal("expected a referencing row");
         }
@@ -146,12 +152,9 @@ final class ReferenceChecks {
             return referencingRow.key();
         }
         if (Arrays.equals(waitedFor, referencingRow.key())) {
-            throw mapping.stillReferencedError(referencedKey, referencingRow);
+            throw mapping.stillReferencedError(referencedKey, referencingRow, restrict);
         }
-        // A transaction that has locked the whole table holds no lock on the row.
-        statement.lock(LockKey.table(rows.table().id()), LockMode.INTENTION_EXCLUSIVE);
-        statement.lock(LockKey.row(rows.table().id(), referencingRow.key()), LockMode.SHARED);
-        return referencingRow.key();
+        return lockRow(rows, referencingRow.key());
     }
 
     private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {
@@ -168,7 +171,7 @@ final class ReferenceChecks {
      * Enforces RESTRICT: no row may have referenced the key when the statement began.
      *
      * @param except the row key of the referenced row, which may reference itself
-     * @throws TarnException FOREIGN_KEY_VIOLATION
+     * @throws TarnException RESTRICT_VIOLATION
      */
     void enforceRestrict(ForeignKeyMapping mapping, byte[] referencedKey, byte[] except) {
         RowLookup rows = mapping.rowsReferencing(referencedKey);
@@ -186,9 +189,9 @@ final class ReferenceChecks {
                 return;
             }
             if (statement.writeSetAtStart().changesOf(rows.table().id()).get(referencingRow.key()) != null) {
-                throw mapping.stillReferencedError(referencedKey, referencingRow);
+                throw mapping.stillReferencedError(referencedKey, referencingRow, true);
             }
-            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor);
+            waitedFor = awaitReferencingRow(rows, mapping, referencedKey, referencingRow, tip, waitedFor, true);
         }
     }
 }

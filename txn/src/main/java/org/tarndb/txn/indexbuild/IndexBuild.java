@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -33,6 +34,9 @@ import org.tarndb.txn.status.TransactionId;
 
 /** A handle for monitoring and controlling a running or finished online build. Thread-safe. */
 public final class IndexBuild {
+    /** Bounds the wait for the cleanup of a build, which can queue behind an unconfirmed commit indefinitely. */
+    private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final CommitPipeline pipeline;
     private final Waits waits;
     private final Clock clock;
@@ -294,6 +298,26 @@ public final class IndexBuild {
         }
     }
 
+    /** Waits for the cleanup of a canceled build, so that the failed statement leaves the index name available. */
+    public void awaitRemoval() {
+        boolean removed;
+        do {
+            removed = awaitEnded(clock.deadlineAfter(REMOVAL_TIMEOUT_NANOS));
+        } while (!removed && pipeline.limboSize() == 0 && !pipeline.isReplicated());
+    }
+
+    /** Returns the error of a statement that has stopped waiting: OUTCOME_UNKNOWN unless the build has left nothing. */
+    public TarnException statementError(TarnException cause) {
+        if (isEnded()
+                && progress.phase() != BuildPhase.DONE
+                && !existsIn(pipeline.tip())
+                && !existsIn(pipeline.confirmed())) {
+            return cause;
+        }
+        return cause.asUnknownOutcome("outcome of the build of " + describe() + " is unknown")
+                .withHint("Check information_schema.tarn_index_builds.");
+    }
+
     /** The parts of the status whose changes are reported to listeners. */
     private record Milestone(
             BuildPhase phase, boolean paused, BuildWait.@Nullable Reason waitReason, long percent, boolean ended) {}
@@ -355,7 +379,7 @@ public final class IndexBuild {
      *
      * @param waitCancellation cancels the wait for the commit; the change stays in effect but might not be durable
      * @throws TarnException {@code OBJECT_NOT_IN_STATE} if the build has ended; {@code DATABASE_READ_ONLY},
-     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, {@code INTERRUPTED} or the cancellation's reason
+     *     {@code DATABASE_CLOSED}, {@code COMMIT_ROLLED_BACK}, or {@code OUTCOME_UNKNOWN} if the wait ends early
      */
     public void alter(UnaryOperator<BuildSettings> change, Cancellation waitCancellation) {
         if (foreignKey != null && !isIndexBuilding()) {
@@ -378,7 +402,11 @@ public final class IndexBuild {
         do {
             commit = pipeline.prepare(preparation, null);
             apply(Objects.requireNonNull(changed.get()));
-            commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
+            try {
+                commit.awaitDecided(waits, Waits.NO_DEADLINE, waitCancellation);
+            } catch (TarnException e) {
+                throw e.asUnknownOutcome("change to the build of " + describe() + " is not confirmed yet");
+            }
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         commit.awaitConfirmed(waits);
     }

@@ -1,9 +1,19 @@
 package org.tarndb.txn.lock;
 
+import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.env.Signal;
 
-/** A queued lock request. */
+/**
+ * A queued lock request. Mutable fields are guarded by the entry's stripe.
+ *
+ * <p>A request for a row, or one that would exclude the writers of a table, <em>yields</em> to later requests while one
+ * of the holders is old, because that holder may be an idle transaction (rule S2). The age limit grows with the time
+ * waited, so that overlapping transactions cannot starve the request.
+ */
 final class LockRequest {
+    private static final long MIN_AGE_LIMIT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long USUAL_AGE_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final LockOwner owner;
     private final LockEntry entry;
     private final LockMode mode;
@@ -12,15 +22,16 @@ final class LockRequest {
     /** Preallocated so that granting cannot run out of memory. */
     private final Grant pendingGrant;
 
-    /** Guarded by the entry's stripe. */
     private boolean granted;
+    private boolean yielding;
 
-    /** @param mode the requested mode combined with any mode that the owner already holds */
     LockRequest(LockOwner owner, LockEntry entry, LockMode mode) {
         this.owner = owner;
         this.entry = entry;
         this.mode = mode;
         this.pendingGrant = new Grant(owner, entry, mode);
+        // As in PostgreSQL, a row lock that is compatible with the holders is at first granted at once.
+        this.yielding = entry.key().kind() == LockKey.Kind.ROW;
     }
 
     LockOwner owner() {
@@ -42,6 +53,27 @@ final class LockRequest {
     /** Returns the signal that is set when the request is granted or canceled. */
     Signal signal() {
         return signal;
+    }
+
+    /** Returns whether a later request must wait for this one. */
+    boolean blocks(LockMode later) {
+        return !yielding && !mode.isCompatibleWith(later);
+    }
+
+    boolean canYield() {
+        LockKey.Kind kind = entry.key().kind();
+        return kind == LockKey.Kind.ROW || (kind == LockKey.Kind.TABLE && mode.excludesWriters());
+    }
+
+    /** Decides whether to yield, from the age of the holders and the time waited. */
+    void updateYielding(long startNanos, long nowNanos) {
+        LockOwner oldest = entry.oldestBlocker(this);
+        long waitedNanos = nowNanos - startNanos;
+        long limitNanos = Math.max(Math.min(waitedNanos / 4, USUAL_AGE_LIMIT_NANOS), waitedNanos / 10);
+        if (entry.key().kind() == LockKey.Kind.TABLE) {
+            limitNanos = Math.max(limitNanos, MIN_AGE_LIMIT_NANOS);
+        }
+        yielding = oldest != null && nowNanos - oldest.startNanos() >= limitNanos;
     }
 
     boolean isGranted() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
+import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
@@ -37,10 +39,12 @@ public final class Replica {
     /** The epochs skipped after losing a majority, which may have used terms that this node never saw. */
     private static final long LOST_EPOCHS = 1000;
 
+    private final ReentrantLock promotionLock = new ReentrantLock();
     private final TransactionContext context;
     private final CommitPipeline pipeline;
     private final ReplicatedJournal journal;
     private final Checkpointer checkpointer;
+    private final Archiver archiver;
     private final DatabaseFiles files;
     private final Replay replay;
     private final RecordSpool fragments;
@@ -58,7 +62,12 @@ public final class Replica {
     private long spentTerm;
 
     public Replica(
-            TransactionContext context, ReplicatedJournal journal, Checkpointer checkpointer, DatabaseFiles files) {
+            TransactionContext context,
+            ReplicatedJournal journal,
+            Checkpointer checkpointer,
+            Archiver archiver,
+            DatabaseFiles files) {
+        this.archiver = archiver;
         this.context = context;
         this.pipeline = context.pipeline;
         this.journal = journal;
@@ -208,12 +217,11 @@ public final class Replica {
         if (!entry.complete()) {
             return;
         }
+        List<LogEntry.Item> items =
+                entry.isFragment() ? List.of(new LogEntry.Item(entry.lastCsn(), fragments.record())) : entry.items();
+        archiver.append(records -> items.forEach(item -> records.accept(item.csn(), item.record())));
         if (!confirm(entry, position)) {
-            execute(
-                    entry.isFragment()
-                            ? List.of(new LogEntry.Item(entry.lastCsn(), fragments.record()))
-                            : entry.items(),
-                    position);
+            execute(items, position);
         }
         fragments.close();
     }
@@ -259,22 +267,27 @@ public final class Replica {
     }
 
     /** Starts accepting writes, if the last applied entry is of this term and the node has not stepped down from it. */
-    public synchronized void promote(long term) {
-        if (pipeline.isLeader()) {
-            return;
-        }
-        try (Pin pin = context.stores.pin()) {
-            context.reseed();
-        }
-        pipeline.underLatch(() -> {
-            LogPosition position = Objects.requireNonNull(position());
-            if (term > spentTerm && term == position.term()) {
-                spentTerm = term;
-                journal.setQueue(new SendQueue(term, csn()));
-                pipeline.promote(position.epoch());
-                TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+    public void promote(long term) {
+        promotionLock.lock();
+        try {
+            if (pipeline.isLeader()) {
+                return;
             }
-        });
+            try (Pin pin = context.stores.pin()) {
+                context.reseed();
+            }
+            pipeline.underLatch(() -> {
+                LogPosition position = Objects.requireNonNull(position());
+                if (term > spentTerm && term == position.term()) {
+                    spentTerm = term;
+                    journal.setQueue(new SendQueue(term, csn()));
+                    pipeline.promote(position.epoch());
+                    TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+                }
+            });
+        } finally {
+            promotionLock.unlock();
+        }
     }
 
     /** Ends this node's leadership of a term and of all earlier terms. May run concurrently with {@link #apply}. */

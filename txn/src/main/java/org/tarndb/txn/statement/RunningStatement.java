@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Env;
@@ -19,17 +19,19 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.view.WriteSet;
 
@@ -40,18 +42,25 @@ import org.tarndb.txn.view.WriteSet;
  */
 public final class RunningStatement {
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
     private final TransactionState transaction;
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
     private final Changes changesAtStart;
-    private long[] lockedTables = {};
+    private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
+    private KeyMoves.@Nullable Reader keyMoves;
+    /** The definitions that {@link #lockForWriting} has accepted. */
+    private TableDef[] lockedTables = {};
+    /** The transaction's number of locks after the statement locked its targets, or -1 if they were already locked. */
+    private int lockCountOfTargets = -1;
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
         this.cancellation = cancellation;
         this.readVersion = readVersion;
         this.changesAtStart = transaction.changes();
+        this.keyMovesStart = transaction.keyMovesStart();
     }
 
     public TransactionState transaction() {
@@ -77,7 +86,7 @@ public final class RunningStatement {
         return changesAtStart.writeSet();
     }
 
-    /** Returns the newest catalog without this statement's changes, or null if no commit has changed it since the read version. */
+    /** Returns the newest catalog without this statement's changes, or null if it is that of the read version. */
     public @Nullable Catalog concurrentCatalog() {
         Catalog newest = tip().catalog();
         return newest == readVersion.catalog() ? null : changesAtStart.applyTo(newest);
@@ -93,42 +102,112 @@ public final class RunningStatement {
         return transaction.context().pipeline.tipFor(transaction);
     }
 
-    /** Acquires the intention lock that row changes require. */
-    public void lockForWriting(long tableId) {
-        for (long locked : lockedTables) {
-            if (locked == tableId) {
-                return;
+    /**
+     * Locks a table for row changes and returns its definition in the tip, which may have other indexes (rule S3).
+     *
+     * <p>The first call for a table restarts a READ COMMITTED statement whose read version predates a transaction that
+     * excluded the table's writers. At higher levels, it throws SCHEMA_CHANGED if the definition has changed.
+     */
+    public TableDef lockForWriting(TableDef planned) {
+        for (TableDef locked : lockedTables) {
+            if (locked == planned) {
+                TableDef current = catalog().table(planned.id());
+                // Invariant I9. Only a cursor can outlast its own transaction's DDL.
+                if (current == null || !current.hasSameDefinition(planned)) {
+                    throwIfCancelled();
+                    throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE,
+                            planned.describe() + " was altered while a statement was using it");
+                }
+                return current;
             }
         }
-        lock(LockKey.table(tableId), LockMode.INTENTION_EXCLUSIVE);
+        boolean isCurrent = lockForWriting(planned.id());
+        TableDef current = requireUnaltered(planned); // Invariant I10
+        if (current != planned && !keepsLabels(planned, current)) {
+            throw concurrentAlteration(planned);
+        }
+        if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+            throw StatementRestart.INSTANCE;
+        }
         lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
-        lockedTables[lockedTables.length - 1] = tableId;
-        requireSequencesNotRestarted(tableId);
+        lockedTables[lockedTables.length - 1] = planned;
+        return current;
     }
 
-    /** Detects TRUNCATE ... RESTART IDENTITY, which invalidates the values drawn before the table was locked. */
-    private void requireSequencesNotRestarted(long tableId) {
-        Catalog newest = transaction.context().pipeline.tip().catalog();
-        if (newest == readVersion.catalog()) {
-            return;
-        }
-        for (SequenceDef sequence : readVersion.catalog().objects(SequenceDef.class)) {
-            if (sequence.owner() != null
-                    && sequence.owner().id() == tableId
-                    && newest.object(sequence.id()) instanceof SequenceDef current
-                    && current.counterId() != sequence.counterId()) {
-                transaction.advanceReadVersion(tip());
-                throw concurrentAlteration(sequence);
+    /** Returns whether every enum label of a table still denotes the same value. */
+    private static boolean keepsLabels(TableDef planned, TableDef current) {
+        for (int i = 0; i < planned.columns().size(); i++) {
+            SqlType type = planned.columns().get(i).type().baseType();
+            if (type.kind() == TypeKind.ENUM
+                    && !current.columns().get(i).type().baseType().enumDef().includes(type.enumDef())) {
+                return false;
             }
         }
+        return true;
+    }
+
+    /** Locks a table for row changes. Returns false if the read version lacks a commit that excluded its writers. */
+    public boolean lockForWriting(long tableId) {
+        int lockCount = transaction.owner().heldCount();
+        lock(LockKey.table(tableId), LockMode.ROW_EXCLUSIVE);
+        lockCountOfTargets =
+                transaction.hasStatementLocks() ? transaction.owner().heldCount() : -1;
+        if (transaction.owner().heldCount() == lockCount) {
+            return true;
+        }
+        long requiredCsn = transaction.context().exclusiveCommits.requiredCsn(tableId, readVersion.csn());
+        if (requiredCsn <= readVersion.csn()) {
+            return true;
+        }
+        if (requiredCsn > confirmed().csn()) {
+            transaction.advanceReadVersion(tip());
+        }
+        return false;
     }
 
     /**
-     * Locks a row or a key value, or a whole table instead if the transaction has too many locks.
-     *
-     * @param table the table that every transaction with a conflicting operation has locked for writing
-     * @param mode SHARED or EXCLUSIVE
+     * Ensures that the later statements of a migration miss no row of a table that it has locked exclusively. If the
+     * read snapshot is too old and this statement has taken it, the statement restarts with a new one. If an earlier
+     * statement has taken it, later writes that read the table fail.
      */
+    public void includeNewestRows(TableDef table) {
+        DatabaseVersion tip = tip();
+        transaction.advanceReadVersion(tip);
+        if (isStale(table, tip)) {
+            if (transaction.discardOwnSnapshot()) {
+                awaitConfirmed(tip);
+                throw StatementRestart.INSTANCE;
+            }
+            transaction.addStaleTable(table.id());
+        }
+    }
+
+    /** Returns whether the transaction has a read snapshot in which a table has other rows than in a version. */
+    public boolean isStale(TableDef table, DatabaseVersion version) {
+        return transaction.isolation() != IsolationLevel.READ_COMMITTED
+                && rowsOf(readVersion, table) != rowsOf(version, table);
+    }
+
+    private static SortedStore rowsOf(DatabaseVersion version, TableDef table) {
+        TableVersion found = version.table(table.id());
+        return found == null ? SortedStore.empty() : found.rows();
+    }
+
+    /** Starts following a row through the primary key changes and deletions since the read version. */
+    public KeyMoves.Chain keyMoves(LockKey row) {
+        if (keyMoves == null) {
+            keyMoves = transaction.context().keyMoves.new Reader(keyMovesStart, readVersion.csn());
+        }
+        return keyMoves.chainOf(row);
+    }
+
+    /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
+    public boolean isOnlyWriter(TableDef table) {
+        return transaction.escalation().covers(table, LockMode.SHARE);
+    }
+
+    /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
     public void lockKey(TableDef table, LockKey key, LockMode mode) {
         lockKey(table, key, mode, LockWait.DEFAULT);
     }
@@ -136,14 +215,32 @@ public final class RunningStatement {
     /** Locks a key under a wait policy, and returns false if it was skipped. Only the default policy escalates. */
     public boolean lockKey(TableDef table, LockKey key, LockMode mode, LockWait wait) {
         LockEscalation escalation = transaction.escalation();
-        return escalation.covers(table, mode)
-                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, mode))
+        LockMode tableMode = LockEscalation.tableMode(mode);
+        return escalation.covers(table, tableMode)
+                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, tableMode))
                 || lock(key, mode, wait);
+    }
+
+    /** Locks a row for an insert. If only locking queries block that, first runs a check for a duplicate. */
+    public void lockToInsert(TableDef table, LockKey row, Runnable duplicateCheck) {
+        LockEscalation escalation = transaction.escalation();
+        LockMode tableMode = LockEscalation.tableMode(LockMode.WRITE);
+        if (escalation.covers(table, tableMode)
+                || escalation.escalate(this, table, tableMode)
+                || lock(row, LockMode.WRITE, LockWait.SKIP_LOCKED)) {
+            return;
+        }
+        int lockCount = transaction.owner().heldCount();
+        if (lock(row, LockMode.KEY_CHECK, LockWait.SKIP_LOCKED)) {
+            transaction.releaseLocksAfter(lockCount);
+            duplicateCheck.run();
+        }
+        lock(row, LockMode.WRITE);
     }
 
     /** Returns whether the transaction holds a lock that {@link #lockKey} has acquired. */
     public boolean holdsKey(TableDef table, LockKey key, LockMode mode) {
-        return transaction.escalation().covers(table, mode)
+        return transaction.escalation().covers(table, LockEscalation.tableMode(mode))
                 || transaction.context().locks.holds(transaction.owner(), key, mode);
     }
 
@@ -151,17 +248,85 @@ public final class RunningStatement {
         lock(key, mode, LockWait.DEFAULT);
     }
 
+    /**
+     * Locks a row like {@link #lockKey}. If the statement has to wait for its first row, and another transaction then
+     * needs the whole table, it releases its locks for the rest of the wait and restarts.
+     */
+    public boolean lockRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
+        if (wait.rule() != LockWait.Rule.DEFAULT
+                || transaction.owner().heldCount() != lockCountOfTargets
+                || !transaction.canRestartCheaply()) {
+            return lockKey(table, row, mode, wait);
+        }
+        if (lock(row, mode, LockWait.SKIP_LOCKED)) {
+            return true;
+        }
+        RowWaiters.Waiter waiter = transaction.context().rowWaiters.add(table.id());
+        try (Cancellation.Registration registration = waiter.dismissal().follow(cancellation)) {
+            return await(row, mode, wait, waiter.dismissal());
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.LOCK_NOT_AVAILABLE) {
+                throw e;
+            }
+            transaction.releaseStatementLocks();
+        } finally {
+            transaction.context().rowWaiters.remove(waiter);
+        }
+        lock(row, mode);
+        transaction.releaseStatementLocks();
+        throw StatementRestart.AFTER_WAIT;
+    }
+
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
         transaction.reserveMemory(0);
-        LockTable locks = transaction.context().locks;
-        if (locks.tryAcquire(transaction.owner(), key, mode)) {
+        if (keyMovesStart != null) {
+            keyMovesStart.get(); // The garbage collector clears a soft reference that has not been used for a while.
+        }
+        if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
+            return excludeWriters(key, mode, wait);
+        }
+        return transaction.context().locks.tryAcquire(transaction.owner(), key, mode)
+                || (wait.rule() != LockWait.Rule.SKIP_LOCKED && await(key, mode, wait, cancellation));
+    }
+
+    /**
+     * A statement that has already excluded the writers of another table waits only briefly, a little longer each time.
+     * It then releases its locks for the rest of the wait and restarts, so that it does not stall those writers (S2).
+     */
+    private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
+        if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }
+        long briefNanos = PARTIAL_LOCK_WAIT_NANOS * transaction.statementExclusions();
+        boolean brief = wait.rule() == LockWait.Rule.DEFAULT
+                && briefNanos > 0
+                && briefNanos < transaction.lockTimeoutNanos()
+                && transaction.canRestartCheaply();
+        try {
+            if (!await(key, mode, brief ? LockWait.atMost(briefNanos) : wait, cancellation)) {
+                return false;
+            }
+        } catch (TarnException e) {
+            if (!brief || e.code() != ErrorCode.LOCK_TIMEOUT) {
+                throw e;
+            }
+            transaction.releaseStatementLocks();
+            await(key, mode, wait, cancellation);
+            transaction.addExclusiveTable(key.objectId());
+            throw StatementRestart.AFTER_WAIT;
+        }
+        transaction.addExclusiveTable(key.objectId());
+        return true;
+    }
 
+    private boolean await(LockKey key, LockMode mode, LockWait wait, Cancellation stop) {
         Cancellation combined = transaction.abortSignal().newChild();
-        try (Cancellation.Registration registration = combined.follow(cancellation)) {
-            return locks.acquire(transaction.owner(), key, mode, wait, transaction.lockTimeoutNanos(), combined);
+        try (Cancellation.Registration registration = combined.follow(stop)) {
+            return transaction
+                    .context()
+                    .locks
+                    .acquire(transaction.owner(), key, mode, wait, transaction.lockTimeoutNanos(), combined);
         }
     }
 
@@ -292,12 +457,11 @@ public final class RunningStatement {
         }
     }
 
-    /** Returns the table's current definition. Throws SCHEMA_CHANGED if it has been dropped. */
+    /** Returns the table's current definition. Throws {@link #concurrentAlteration} if it has been dropped. */
     public TableDef currentTable(TableDef table) {
         TableDef current = catalog().table(table.id());
         if (current == null) {
-            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "table \"" + table.name() + "\" was dropped concurrently")
-                    .withHint("Retry the transaction.");
+            throw concurrentAlteration(table);
         }
         return current;
     }
@@ -305,34 +469,49 @@ public final class RunningStatement {
     /** Returns the table's current definition, whose name, columns and checks must still match the plan's. */
     public TableDef requireUnaltered(TableDef planned) {
         TableDef current = currentTable(planned);
-        if (current.layout().schemaId() != planned.layout().schemaId()
-                || !current.name().equals(planned.name())
-                || !current.columns().equals(planned.columns())
-                || !current.checks().equals(planned.checks())) {
-            throw concurrentAlteration(current);
+        if (!current.hasSameDefinition(planned)) {
+            throw concurrentAlteration(planned);
         }
         return current;
     }
 
-    /** Returns the table's current definition, which must accept rows encoded for {@code planned}. */
-    public TableDef tableForRowsOf(TableDef planned) {
-        TableDef current = currentTable(planned);
-        if (current != planned && !current.acceptsRowsOf(planned)) {
-            throw concurrentAlteration(current);
+    /** Returns the exception for an object that differs from the plan's: a restart at READ COMMITTED, else an error. */
+    public RuntimeException concurrentAlteration(SchemaObject planned) {
+        SchemaObject current = catalog().object(planned.id());
+        if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+            return new TarnException(
+                            ErrorCode.SCHEMA_CHANGED,
+                            planned.describe() + " was " + (current == null ? "dropped" : "altered") + " concurrently")
+                    .withHint("Retry the transaction.");
         }
-        return current;
-    }
-
-    /** Returns the exception for a concurrently altered object: a restart at READ COMMITTED, otherwise an error. */
-    public RuntimeException concurrentAlteration(SchemaObject object) {
-        return transaction.isolation() == IsolationLevel.READ_COMMITTED
-                ? StatementRestart.INSTANCE
-                : new TarnException(ErrorCode.SCHEMA_CHANGED, object.describe() + " was altered concurrently")
-                        .withHint("Retry the transaction.");
+        if (current == null || !current.name().equals(planned.name())) {
+            transaction.releaseStatementLocks(); // The name now denotes another object, if any.
+        }
+        return StatementRestart.INSTANCE;
     }
 
     public void changeCatalog(CatalogChange change) {
+        assert excludesWritersFor(change) : "I9: " + change;
         transaction.setChanges(transaction.changes().with(change));
+    }
+
+    /** Returns false if a change to a table's name, columns or constraints lacks the lock that rule S1 requires. */
+    private boolean excludesWritersFor(CatalogChange change) {
+        TableDef table = catalog().table(change.tableId());
+        boolean redefines = change instanceof CatalogChange.DropTable
+                || change instanceof CatalogChange.DropCheck
+                || change instanceof CatalogChange.DropForeignKey
+                || (change instanceof CatalogChange.AlterTable alter
+                        && !(alter.change() instanceof TableChange.RenameIndex))
+                || (change instanceof CatalogChange.AddCheck check
+                        && (table == null || !table.hasConstraint(check.check().name())))
+                || (change instanceof CatalogChange.AddForeignKey key
+                        && (table == null || table.foreignKey(key.key().id()) == null));
+        return !redefines
+                || transaction
+                        .context()
+                        .locks
+                        .holds(transaction.owner(), LockKey.table(change.tableId()), LockMode.SHARE_ROW_EXCLUSIVE);
     }
 
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */

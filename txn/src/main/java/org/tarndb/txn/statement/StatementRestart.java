@@ -1,9 +1,12 @@
 package org.tarndb.txn.statement;
 
-/** Signals that a READ COMMITTED statement found a concurrent change and must restart on a newer version. */
+/** Signals that a statement found a concurrent change and must restart on a newer version. */
 public final class StatementRestart extends RuntimeException {
     private static final long serialVersionUID = 1L;
     public static final StatementRestart INSTANCE = new StatementRestart();
+
+    /** Signals a restart after the statement has released its locks for a wait. Nothing need have changed. */
+    public static final StatementRestart AFTER_WAIT = new StatementRestart();
 
     private StatementRestart() {
         super(null, null, false, false);

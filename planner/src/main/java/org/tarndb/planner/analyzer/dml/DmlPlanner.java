@@ -3,7 +3,9 @@ package org.tarndb.planner.analyzer.dml;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -39,6 +41,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Action;
@@ -52,6 +55,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.lock.LockMode;
 
 /** The planner that turns one INSERT, UPDATE, DELETE or MERGE into a {@link TableModify}. */
 public final class DmlPlanner {
@@ -63,6 +67,7 @@ public final class DmlPlanner {
 
     private List<Action> actions = List.of();
     private @Nullable OnConflict onConflict;
+    private @Nullable Recheck recheck;
     private List<OutputColumn> returning = List.of();
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
@@ -132,14 +137,25 @@ public final class DmlPlanner {
         }
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
         actions = new ArrayList<>();
+        List<Integer> listed =
+                rows.size() == 1 || node.columns().isEmpty() ? List.of() : target.ordinals(node.columns());
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
-            actions.add(insertAction(
-                    node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row));
+            Action action = insertAction(
+                    node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
+            actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
         }
         return null;
+    }
+
+    /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before other defaults. */
+    private static Action inListOrder(Action action, List<Integer> listed) {
+        List<ColumnValue> values = new ArrayList<>(action.values());
+        values.sort(Comparator.comparingInt(
+                value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
+        return new Action(action.kind(), action.condition(), List.copyOf(values));
     }
 
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
@@ -174,7 +190,25 @@ public final class DmlPlanner {
             planner.context().privileges().add(table, Privilege.SELECT);
         }
         requirePrivilege(action);
-        return new OnConflict(new ArbiterInference(table, planner.context()).infer(clause, scope.from()), action);
+        ArbiterInference inference = new ArbiterInference(table, planner.context());
+        return new OnConflict(
+                planner.context().withFixedLiterals(() -> inference.infer(clause, scope.from())),
+                action,
+                updateMode(action));
+    }
+
+    /** Chooses the mode from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
+    private @Nullable LockMode updateMode(Action action) {
+        if (action.kind() == Action.Kind.NOTHING) {
+            return null;
+        }
+        return action.values().stream().anyMatch(value -> isKey(value.ordinal())) ? LockMode.KEY_WRITE : LockMode.WRITE;
+    }
+
+    private boolean isKey(int ordinal) {
+        return table.primaryKey().contains(ordinal)
+                || table.entries().stream()
+                        .anyMatch(index -> index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
     }
 
     private TableModify update(Update node) {
@@ -223,8 +257,10 @@ public final class DmlPlanner {
                             .orElseThrow());
             actions = bindActions.apply(scope, binder);
             bindReturning(scope, operation);
+            recheck = scope.recheck();
             return scope.sourceColumns();
         });
+        planner.planRecheck(Objects.requireNonNull(recheck));
         return finish(operation, source);
     }
 
@@ -272,6 +308,7 @@ public final class DmlPlanner {
                 operators,
                 List.copyOf(actions),
                 onConflict,
+                recheck,
                 OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -55,14 +54,11 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return new NameResolver(catalog(), session.searchPath());
     }
 
+    /** Creates the context for an expression that the statement stores or evaluates. */
     BindContext newBindContext() {
-        return new BindContext(latestNames(), null, session.cancellation());
-    }
-
-    /** Returns a mapping of bound literals to text that denotes the same instant in every session. */
-    UnaryOperator<String> withOffsets(BindContext bound) {
-        return literal ->
-                bound.coercer().withOffset(literal, session.context().session().zone());
+        BindContext context = new BindContext(latestNames(), null, session.cancellation());
+        context.coercer().fixLiterals(session.context());
+        return context;
     }
 
     Catalog catalog() {
@@ -95,9 +91,14 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return Objects.requireNonNull(catalog().table(table.id()));
     }
 
-    /** Looks up an object and locks its definition. Returns null if it is missing and {@code ifExists} is true. */
+    /** Looks up an object and locks it exclusively. Returns null if it is missing and {@code ifExists} is true. */
     @Nullable
     SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists) {
+        return lock(name, type, ifExists, LockMode.ACCESS_EXCLUSIVE);
+    }
+
+    @Nullable
+    SchemaObject lock(QualifiedName name, ObjectType type, boolean ifExists, LockMode mode) {
         if (ifExists && names().find(name) == null) {
             skipMissing(type, name.toString());
             return null;
@@ -107,20 +108,22 @@ record DdlContext(SessionControl session, StatementScope scope) {
             names().requireSchema(schema);
         }
         SchemaObject object = names().require(name, ObjectKind.valueOf(type.name()));
-        schema().lock(object, LockMode.EXCLUSIVE);
+        schema().lock(object, mode);
         return catalog().object(object.id());
     }
 
     /** Locks the target of an ALTER statement. As in PostgreSQL, ALTER TABLE also accepts views and sequences. */
     @Nullable
     SchemaObject lockToAlter(QualifiedName name, ObjectType type, boolean ifExists) {
+        return lock(name, actualType(name, type), ifExists);
+    }
+
+    /** Returns the type of the view or sequence that a name of type TABLE denotes, and otherwise the given type. */
+    ObjectType actualType(QualifiedName name, ObjectType type) {
         SchemaObject found = names().find(name);
-        return lock(
-                name,
-                type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
-                        ? ObjectType.valueOf(found.kind().name())
-                        : type,
-                ifExists);
+        return type == ObjectType.TABLE && found != null && found.kind() != ObjectKind.TYPE
+                ? ObjectType.valueOf(found.kind().name())
+                : type;
     }
 
     /** Returns the name for a new object, creating the session's temporary schema if the object belongs in it. */
@@ -168,20 +171,19 @@ record DdlContext(SessionControl session, StatementScope scope) {
         return true;
     }
 
-    /** Returns the SQL text to store for an expression of a table, and locks the sequences and types that it uses. */
-    String store(Expression expression, TableName table) {
-        return store(expression, table, newBindContext());
-    }
-
-    /** Stores an expression that may depend on the time zone. It must have been bound in {@code bound}. */
+    /**
+     * Returns the SQL text to store for an expression of a table, and locks the objects that it uses.
+     *
+     * @param bound the context in which the expression has been bound
+     */
     String store(Expression expression, TableName table, BindContext bound) {
-        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), withOffsets(bound));
+        ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), bound.coercer()::fixedText);
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {
             if (object.name().isTemporary() && !table.isTemporary()) {
                 throw StatementErrors.unsupported("using a temporary object in a permanent table", expression);
             }
-            schema().lock(object, LockMode.SHARED);
+            schema().lock(object, LockMode.ACCESS_SHARE);
         }
         return sql;
     }
@@ -189,7 +191,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
     /** Keeps the type of a new column from being dropped or altered concurrently, and returns it. */
     SqlType lockType(SqlType type) {
         if (type.baseType().kind() == TypeKind.ENUM) {
-            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.SHARED);
+            schema().lock(new TypeDef(type.baseType().enumDef()), LockMode.ACCESS_SHARE);
         }
         return type;
     }

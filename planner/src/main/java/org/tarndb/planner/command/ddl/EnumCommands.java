@@ -15,15 +15,11 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
@@ -32,7 +28,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /** CREATE TYPE, and the forms of ALTER TYPE that change the labels of an enum. */
@@ -78,7 +73,7 @@ public final class EnumCommands {
         List<ViewDef> views = new ArrayList<>();
         for (ViewDef view : before.objects(ViewDef.class)) {
             if (withoutEscapes(view.sql()).contains(withoutEscapes(node.label()))) {
-                ddl.schema().lock(view, LockMode.EXCLUSIVE);
+                ddl.schema().lock(view);
                 views.add(rewrite(view, planners.get(), renamed));
             }
         }
@@ -100,17 +95,8 @@ public final class EnumCommands {
     }
 
     private static void rewrite(DdlContext ddl, TableDef table, Catalog before, TypeDef renamed) {
-        BindContext context = BindContext.of(before, SearchPath.DEFAULT);
-        ExpressionBinder binder = new ExpressionBinder(context, RowScope.of(table, null), "stored expressions");
-        TableDef current = ddl.current(table);
-        StoredExpressions.rewrite(ddl.schema(), current, 0, current.columns().get(0), (expression, column) -> {
-            if (column < 0) {
-                binder.bind(expression);
-            } else {
-                binder.bindAssigned(expression, table.columns().get(column));
-            }
-            return new LabelRewriter(context.coercer(), renamed);
-        });
+        StoredExpressions.rewriteBound(
+                ddl, table, before, (coercer, expression, column) -> new LabelRewriter(coercer, renamed));
     }
 
     private static TypeDef lock(DdlContext ddl, QualifiedName name) {
@@ -121,7 +107,7 @@ public final class EnumCommands {
     private record LabelRewriter(Coercer coercer, TypeDef renamed) implements SqlRewriter {
         @Override
         public String string(String text) {
-            SqlType type = coercer.enumTypeOf(text);
+            SqlType type = coercer.typeOf(text);
             return type == null || !renamed.isUsedBy(type)
                     ? text
                     : renamed.refresh(type).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);

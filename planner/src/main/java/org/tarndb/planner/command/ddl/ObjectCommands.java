@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
 
 /** DROP, RENAME and COMMENT for every kind of object, and CREATE SCHEMA. */
@@ -230,14 +231,18 @@ final class ObjectCommands {
         }
         Identifier member = node.member();
         if (member == null) {
-            return ObjectAddress.of(Objects.requireNonNull(ddl.lock(node.name(), node.type(), false)));
+            return ObjectAddress.of(lockToComment(ddl, node, node.type()));
         }
-        SchemaObject relation = Objects.requireNonNull(ddl.lockToAlter(node.name(), ObjectType.TABLE, false));
+        SchemaObject relation = lockToComment(ddl, node, ddl.actualType(node.name(), ObjectType.TABLE));
         if (node.type() == ObjectType.COLUMN) {
             NameResolver.requireColumn(relation, member);
             return ObjectAddress.column(relation, member.text());
         }
         return requireConstraint(relation, member);
+    }
+
+    private static SchemaObject lockToComment(DdlContext ddl, Comment node, ObjectType type) {
+        return Objects.requireNonNull(ddl.lock(node.name(), type, false, LockMode.SHARE_UPDATE_EXCLUSIVE));
     }
 
     static ObjectAddress requireConstraint(SchemaObject relation, Identifier member) {

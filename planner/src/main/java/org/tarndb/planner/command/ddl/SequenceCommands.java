@@ -27,6 +27,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.lock.LockMode;
 
 /** CREATE SEQUENCE and ALTER SEQUENCE, and the same operations on behalf of identity and serial columns. */
@@ -89,7 +90,7 @@ final class SequenceCommands {
     }
 
     void alter(SequenceDef sequence, SqlType defaultType) {
-        ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
+        ddl.schema().lock(sequence);
         SequenceOptions resolved = resolve(sequence.options(), defaultType);
         SequenceDef changed = sequence.withOptions(resolved);
         if (options.containsKey(Kind.OWNED_BY)) {
@@ -104,11 +105,13 @@ final class SequenceCommands {
                     .restartSequence(
                             changed, requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved));
         } else {
-            requireInRange(
-                    "RESTART",
-                    ddl.session().database().sequences().position(sequence).value(),
-                    resolved);
-            ddl.schema().replaceObject(changed);
+            SequencePosition position = ddl.session().database().sequences().position(sequence);
+            requireInRange("RESTART", position.value(), resolved);
+            if (resolved.equals(sequence.options())) {
+                ddl.schema().replaceObject(changed);
+            } else {
+                ddl.schema().continueSequence(changed, position);
+            }
         }
     }
 
@@ -164,7 +167,7 @@ final class SequenceCommands {
             throw errorAt(
                     column, ErrorCode.OBJECT_NOT_IN_STATE, "sequence must be in same schema as table it is linked to");
         }
-        ddl.schema().lock(table, LockMode.SHARED);
+        ddl.schema().lock(table, LockMode.ACCESS_SHARE);
         if (table.columns()
                 .get(NameResolver.requireColumn(table, column.last()))
                 .isIdentity()) {

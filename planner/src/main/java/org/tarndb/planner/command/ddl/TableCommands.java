@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -40,7 +41,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.lock.LockMode;
 
 /** CREATE TABLE and TRUNCATE. */
 public final class TableCommands {
@@ -61,9 +61,15 @@ public final class TableCommands {
         List<ColumnDef> columns = node.columns().stream()
                 .map(column -> definitions.define(
                         column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
-                .toList();
-        ConstraintSpecs specs =
-                new ConstraintSpecs(TableDef.builder(0, name).columns(columns).build(), ddl.catalog());
+                .collect(Collectors.toCollection(ArrayList::new));
+        TableDef row = TableDef.builder(0, name).columns(columns).build();
+        for (int i = 0; i < columns.size(); i++) {
+            Expression generated = node.columns().get(i).generatedAs();
+            if (generated != null) {
+                columns.set(i, definitions.withExpression(columns.get(i), generated, row));
+            }
+        }
+        ConstraintSpecs specs = new ConstraintSpecs(row, ddl.catalog());
         specs.reserveNames(constraints);
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(
@@ -81,12 +87,6 @@ public final class TableCommands {
                         validateOptions(node.options())));
         ddl.own(table);
         definitions.assignSequences(table);
-        for (int i = 0; i < columns.size(); i++) {
-            Expression generated = node.columns().get(i).generatedAs();
-            if (generated != null) {
-                definitions.bindGenerated(generated, table, columns.get(i));
-            }
-        }
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);
@@ -239,7 +239,7 @@ public final class TableCommands {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.dependencies().sequencesOwnedBy(table)) {
 
-                    ddl.schema().lock(sequence, LockMode.EXCLUSIVE);
+                    ddl.schema().lock(sequence);
                     ddl.schema().restartSequence(sequence, sequence.options().start());
                 }
             }

@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
+import org.tarndb.txn.lock.LockMode;
 
 /**
  * The plan that writes rows to a table. For each source row, MERGE performs the first action whose condition is true,
@@ -24,7 +25,9 @@ import org.tarndb.txn.Upsert;
  * without operators. Expressions use the numbering of {@link ModifyLayout}.
  *
  * @param operators the source, or null for one row without columns. Except for INSERT, its first two columns are the
- *     encoded key and contents of the target row. It does not see the statement's own changes.
+ *     encoded key and contents of the target row. For MERGE, the third column is whether there is a source row.
+ *     The source does not see the statement's own changes.
+ * @param recheck null for INSERT
  * @param returning the expression for each of {@code columns}
  */
 public record TableModify(
@@ -33,6 +36,7 @@ public record TableModify(
         @Nullable Plan operators,
         List<Action> actions,
         @Nullable OnConflict onConflict,
+        @Nullable Recheck recheck,
         List<RowExpr> returning,
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
@@ -57,12 +61,20 @@ public record TableModify(
         }
     }
 
-    /** The action that replaces a conflicting insert. Null arbiters stand for all unique keys. */
-    public record OnConflict(Upsert.@Nullable Arbiters arbiters, Action action) {}
+    /**
+     * The action that replaces a conflicting insert.
+     *
+     * @param arbiters null for all unique keys
+     * @param updateMode the mode in which the conflicting row is locked, or null for DO NOTHING
+     */
+    public record OnConflict(
+            Upsert.@Nullable Arbiters arbiters,
+            Action action,
+            @Nullable LockMode updateMode) {}
 
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {
-        return new TableModify(Operation.INSERT, target, null, List.of(), null, List.of(), List.of(), List.of());
+        return new TableModify(Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of());
     }
 
     /** Returns whether the statement is a plain insert that may have more than one row. */
@@ -83,6 +95,11 @@ public record TableModify(
     }
 
     @Override
+    public TableDef table() {
+        return target.table();
+    }
+
+    @Override
     public Result run(StatementScope scope, StatementContext context) {
         if (operators == null) {
             TableWriter writer = new TableWriter(this, scope, context);
@@ -98,7 +115,6 @@ public record TableModify(
     }
 
     Result write(Plan source, ExecutionContext execution) {
-        // Opening the source runs the statements in WITH, which must finish before a bulk insert starts.
         try (Operator rows = source.open(execution)) {
             TableWriter writer = new TableWriter(this, execution.scope(), execution);
             for (Batch batch; (batch = rows.next()) != null; ) {

@@ -1,0 +1,159 @@
+package org.tarndb.txn.statement;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.lang.ref.SoftReference;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.lock.LockKey;
+
+/**
+ * The log of committed primary key changes and deletions, through which a READ COMMITTED statement finds the newest
+ * version of a row. It takes the place of PostgreSQL's update chains, because a row has no identity apart from its key.
+ * Thread-safe.
+ *
+ * <p>The log is a linked list. Only running statements refer to its confirmed part, and only softly, so that an open
+ * cursor cannot fill the heap. A statement that has lost the list restarts if a key has changed meanwhile, and
+ * otherwise takes a row with the same key for the newest version.
+ */
+public final class KeyMoves {
+    /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
+    public static final byte[] DELETED = new byte[0];
+
+    /** A position in the log. Its fields describe the next simultaneous moves, and are set before {@code next}. */
+    static final class Node {
+        private long csn;
+        private volatile Map<LockKey, byte[]> newKeys = Map.of();
+        /** Null once {@code newKeys} reflects the outcome, because a commit retains whole versions. */
+        private volatile @Nullable PendingCommit commit;
+
+        private volatile @Nullable Node next;
+    }
+
+    /** The position before the first commit that may be unconfirmed. */
+    @GuardedBy("this")
+    private Node head = new Node();
+
+    @GuardedBy("this")
+    private Node tail = head;
+
+    private volatile SoftReference<Node> start = new SoftReference<>(head);
+
+    /** The highest CSN that has changed a key, as opposed to deleting a row. */
+    private volatile long lastMoveCsn;
+
+    /** Returns the start of the log for a statement that is about to choose its read version. */
+    SoftReference<Node> start() {
+        return start;
+    }
+
+    /** Appends the moves of a prepared commit. The caller must still hold the row locks. */
+    synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
+        for (Map<LockKey, byte[]> newKeys : batches) {
+            for (byte[] newKey : newKeys.values()) {
+                if (newKey != DELETED) {
+                    lastMoveCsn = Math.max(lastMoveCsn, commit.csn());
+                    break;
+                }
+            }
+            Node next = new Node();
+            tail.csn = commit.csn();
+            tail.newKeys = newKeys;
+            tail.commit = commit;
+            tail.next = next;
+            tail = next;
+        }
+    }
+
+    /** Removes the commits that have been confirmed or rolled back from the log of future statements. */
+    synchronized void trim() {
+        for (PendingCommit commit; (commit = head.commit) != null && commit.isDecided(); ) {
+            if (!commit.isConfirmed()) {
+                head.newKeys = Map.of();
+            }
+            head.commit = null;
+            head = Objects.requireNonNull(head.next);
+        }
+        start = new SoftReference<>(head);
+    }
+
+    /** One statement's access to the log. Not thread-safe. */
+    final class Reader {
+        private final @Nullable SoftReference<Node> start;
+        private final long readCsn;
+        /** Soft like {@link #start}, because it retains the log. */
+        private SoftReference<Index> cachedIndex = new SoftReference<>(null);
+
+        Reader(@Nullable SoftReference<Node> start, long readCsn) {
+            this.start = start;
+            this.readCsn = readCsn;
+        }
+
+        Chain chainOf(LockKey row) {
+            Index index = cachedIndex.get();
+            if (index == null) {
+                Node first = start == null ? null : start.get();
+                if (first == null) {
+                    if (lastMoveCsn > readCsn) {
+                        throw StatementRestart.INSTANCE;
+                    }
+                    return new Chain(new Node(), readCsn);
+                }
+                index = new Index(first);
+                cachedIndex = new SoftReference<>(index);
+            }
+            return new Chain(index.find(row, readCsn), readCsn);
+        }
+    }
+
+    /** The first move of each key in a prefix of the log, which avoids a scan of the log for every changed row. */
+    private static final class Index {
+        private static final int MAX_KEYS = 500_000;
+
+        private final Map<LockKey, Node> firstMoves = new HashMap<>();
+        private Node end;
+
+        Index(Node start) {
+            this.end = start;
+        }
+
+        /** Returns a position before which the row has not moved since the read version. */
+        Node find(LockKey row, long readCsn) {
+            for (Node next; (next = end.next) != null && firstMoves.size() + end.newKeys.size() <= MAX_KEYS; ) {
+                if (end.csn > readCsn) {
+                    end.newKeys.keySet().forEach(key -> firstMoves.putIfAbsent(key, end));
+                }
+                end = next;
+            }
+            return firstMoves.getOrDefault(row, end);
+        }
+    }
+
+    /** A cursor that follows one row through the commits after a read version. Not thread-safe. */
+    public static final class Chain {
+        private final long readCsn;
+        private Node position;
+
+        private Chain(Node position, long readCsn) {
+            this.position = position;
+            this.readCsn = readCsn;
+        }
+
+        /** Returns the next key of a locked row, {@link #DELETED}, or null if the row still has this key. */
+        public byte @Nullable [] follow(LockKey row) {
+            for (Node next; (next = position.next) != null; ) {
+                PendingCommit commit = position.commit;
+                boolean applies = position.csn > readCsn && (commit == null || commit.rollbackCause() == null);
+                byte[] newKey = applies ? position.newKeys.get(row) : null;
+                position = next;
+                if (newKey != null) {
+                    return newKey;
+                }
+            }
+            return null;
+        }
+    }
+}
