@@ -35,6 +35,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
+    private CommitPipeline.Limit limit = (before, after, rows) -> {};
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -104,6 +105,10 @@ final class CommitOrder {
         position = applied;
     }
 
+    void setLimit(CommitPipeline.Limit newLimit) {
+        limit = newLimit;
+    }
+
     Limbo limbo() {
         return limbo;
     }
@@ -114,6 +119,9 @@ final class CommitOrder {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before, guard);
+        if (!preparation.isLocal()) {
+            limit.check(before, changed, preparation.writeSet());
+        }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before)
                 : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()));
