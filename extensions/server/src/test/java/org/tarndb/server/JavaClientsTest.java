@@ -89,6 +89,28 @@ class JavaClientsTest {
     }
 
     @Test
+    void portalLocksAndEvaluatesOnlyTheFetchedRows() throws SQLException {
+        try (Connection worker = server.connect("defaultRowFetchSize=2");
+                Connection other = server.connect("");
+                Statement statement = worker.createStatement();
+                Statement observer = other.createStatement()) {
+            observer.execute("CREATE TABLE chore (id serial PRIMARY KEY); INSERT INTO chore VALUES (1), (2), (3), (4)");
+            statement.setMaxRows(1);
+            statement.executeQuery("SELECT nextval('chore_id_seq') FROM chore").close();
+            statement.setMaxRows(0);
+            worker.setAutoCommit(false);
+            statement
+                    .executeQuery("SELECT id FROM chore ORDER BY id FOR UPDATE")
+                    .next();
+            try (ResultSet free = observer.executeQuery(
+                    "SELECT id, nextval('chore_id_seq') FROM chore ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED")) {
+                free.next();
+                assertEquals(List.of(3, 2), List.of(free.getInt(1), free.getInt(2)));
+            }
+        }
+    }
+
+    @Test
     void batchesStreamsAndCopies() throws Exception {
         try (Connection connection = server.connect("defaultRowFetchSize=7");
                 PreparedStatement insert =

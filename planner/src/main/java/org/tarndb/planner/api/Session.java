@@ -64,7 +64,7 @@ public interface Session extends AutoCloseable {
     /** Sets the listener for warnings from subsequent statements. */
     void setWarningListener(Consumer<String> listener);
 
-    /** Declares that the caller reads at most this many rows of a result, or all for 0. Later rows are not locked. */
+    /** Declares that the caller reads at most this many rows of a result, or all for 0. Later rows have no side effects. */
     void setMaxRows(long maxRows);
 
     /** Sets the stream that COPY FROM STDIN reads, or removes it. The stream is never closed. */

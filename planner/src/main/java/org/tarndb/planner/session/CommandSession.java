@@ -194,7 +194,6 @@ final class CommandSession implements SessionControl {
 
     @Override
     public @Nullable Rows execute(String statement) {
-        session.setMaxRows(0); // The client's row limit does not apply to a nested query.
         return session.execute(session.prepare(statement, 0, cancellation()), new Parameters(0), 0, cancellation())
                 .rows();
     }

@@ -20,6 +20,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -65,6 +66,11 @@ final class DefaultNamedStatement implements NamedStatement {
     @Nullable
     Statement syntax() {
         return prepared == null ? null : prepared.parsed().statement();
+    }
+
+    /** Returns whether the statement is a query that uses a sequence or changes the session. */
+    boolean hasSideEffects() {
+        return prepared != null && prepared.planned().plan() instanceof EagerQueryPlan;
     }
 
     boolean mayWriteAndReturnRows() {

@@ -219,7 +219,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         requireRunnable(statement);
         start(portal.statement().sql(), portal.cancellation());
         // An error while the rows of RETURNING are sent must still be able to undo the changes.
-        if (!last || portal.statement().mayWriteAndReturnRows()) {
+        if (!last
+                || portal.statement().mayWriteAndReturnRows()
+                || (partial && portal.statement().hasSideEffects())) {
             transaction.beginScript();
         }
         boolean endsBlock =

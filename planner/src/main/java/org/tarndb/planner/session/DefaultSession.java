@@ -440,6 +440,9 @@ public final class DefaultSession implements Session {
 
     private Result run(DefaultPreparedSql prepared, StatementContext context) {
         StatementPlan plan = prepared.planned().executable();
+        if (plan instanceof CommandPlan || plan != prepared.planned().plan()) {
+            maxRows = 0; // The client's row limit does not apply to a nested query, such as that of COPY TO.
+        }
         if (needsCurrentState(prepared, plan)) {
             transaction.awaitCurrent(context.cancellation());
         }
@@ -470,10 +473,11 @@ public final class DefaultSession implements Session {
             return lock(prepared, context); // A view has been replaced with one that locks rows.
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
-        return Result.ofRows(
-                plan instanceof EagerQueryPlan eager && fetchesOnDemand
-                        ? eager.openLazily(view, context)
-                        : plan.open(view, context));
+        if (plan instanceof EagerQueryPlan eager && (fetchesOnDemand || maxRows > 0)) {
+            Rows rows = eager.openLazily(view, context);
+            return Result.ofRows(fetchesOnDemand ? rows : materialize(rows, maxRows));
+        }
+        return Result.ofRows(plan.open(view, context));
     }
 
     /**

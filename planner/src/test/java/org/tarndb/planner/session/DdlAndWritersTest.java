@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.io.StringWriter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -214,12 +215,16 @@ class DdlAndWritersTest {
     }
 
     @Test
-    void rowLimitOfTheClientLimitsLocks() {
+    void rowLimitOfTheClientLimitsLocksAndSideEffects() {
         migration.run("INSERT INTO t (n) VALUES (1), (2)");
         first.run("BEGIN");
         first.client.session().setMaxRows(1);
         assertEquals("[[1]]", first.run("SELECT n FROM t ORDER BY id FOR UPDATE"));
         assertEquals("[[2]]", second.run("SELECT n FROM t FOR UPDATE SKIP LOCKED"));
+        assertEquals("[[3]]", first.run("SELECT nextval('t_id_seq') FROM t"));
+        assertEquals("[[4]]", second.run("SELECT nextval('t_id_seq')"));
+        first.client.session().setCopyOutput(new StringWriter());
+        assertEquals("2", first.run("COPY (SELECT n FROM t FOR UPDATE) TO STDOUT"));
     }
 
     @Test
