@@ -11,17 +11,21 @@ import static org.tarndb.txn.BackupFixture.LOCATION;
 import static org.tarndb.txn.BackupFixture.REPOSITORY;
 import static org.tarndb.txn.BackupFixture.atCsn;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
@@ -61,6 +65,13 @@ class BackupTest {
 
     private static List<Path> filesIn(BackupFixture source, String folder) {
         return source.files.list(REPOSITORY.resolve(folder));
+    }
+
+    private static Path archiveFileAfter(BackupFixture source, long csn) {
+        return filesIn(source, "archive").stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith(csn + "."))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void flip(SimulatedFileSystem files, Path file, int offset) {
@@ -185,10 +196,7 @@ class BackupTest {
             }
             source.pass(10);
             long reachableCsn = source.csn() - 2;
-            Path middle = filesIn(source, "archive").stream()
-                    .filter(file -> String.valueOf(file.getFileName()).startsWith(reachableCsn + "."))
-                    .findFirst()
-                    .orElseThrow();
+            Path middle = archiveFileAfter(source, reachableCsn);
             byte[] intact = source.files.contents(middle);
             String last = "; the last reachable commit is CSN " + reachableCsn + " at";
             Executable restore = () -> source.restore(RecoveryTarget.LATEST);
@@ -298,6 +306,121 @@ class BackupTest {
             assertFails(ErrorCode.BACKUP_IN_PROGRESS, "another node", () -> source.backUp(null));
             source.pass(20 * 60);
             assertEquals(2, source.backUp(null).id());
+        }
+    }
+
+    /** Opens another database on the same files. It runs an action once, before a matching file system call. */
+    private static Database intercepting(BackupFixture source, String method, String pathPart, Runnable action) {
+        AtomicBoolean done = new AtomicBoolean();
+        FileSystem files = (FileSystem) Proxy.newProxyInstance(
+                FileSystem.class.getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, called, arguments) -> {
+                    if (called.getName().equals(method)
+                            && arguments[0].toString().contains(pathPart)
+                            && !done.getAndSet(true)) {
+                        action.run();
+                    }
+                    return called.invoke(source.files, arguments);
+                });
+        Env env = source.files.env(1);
+        return Database.openInMemory(
+                "other",
+                new Env(files, source.db.scheduler, env.waits(), env.threads(), env.entropy()),
+                DatabaseOptions.defaults());
+    }
+
+    @Test
+    void restoreFailsIfRetentionDeletesItsArchive() {
+        try (BackupFixture source = archiving(1, TestStorage.MEMORY.options());
+                Database other =
+                        intercepting(source, "lock", "target", () -> source.backUp(new RetentionPolicy(1, null)))) {
+            source.write(3, 60);
+            source.pass(10);
+            assertFails(
+                    ErrorCode.BACKUP_NOT_FOUND,
+                    "deleted during the restore",
+                    () -> other.backups()
+                            .restore(LOCATION, RecoveryTarget.LATEST, "/target", ALL, Cancellation.never()));
+        }
+    }
+
+    @Test
+    void backupOutlastsItsLease() {
+        try (BackupFixture source = new BackupFixture(1, LSM);
+                Database other = intercepting(source, "list", "runs", () -> source.pass(3600))) {
+            assertEquals(
+                    1,
+                    other.backups()
+                            .create(LOCATION, null, ALL, Cancellation.never())
+                            .id());
+        }
+    }
+
+    @Test
+    void ownerKeepsItsClaimAgainstLateCompetitor() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            Path competitor = REPOSITORY.resolve("owner/competitor");
+            source.files.open(competitor, OpenMode.CREATE).close();
+            assertFails(ErrorCode.BACKUP_TARGET_NOT_EMPTY, "another database", () -> source.backUp(null));
+            source.files.delete(competitor);
+            assertEquals(2, source.backUp(null).id());
+        }
+    }
+
+    /** Changes the creation time of a backup to simulate a node that lagged when it created the backup. */
+    @Test
+    void restoreToTimeIncludesCommitsThatLaggingBackupLacks() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.write(3, 60);
+            source.pass(10);
+            long micros = DateTimes.toMicros(source.db.scheduler.now());
+            Path backup = filesIn(source, "backups").get(0);
+            String name = String.valueOf(backup.getFileName());
+            source.files.rename(backup, backup.resolveSibling(name.replaceFirst("-\\d+-", "-" + micros + "-")));
+            assertEquals(source.csn(), source.restore(new RecoveryTarget(null, null, micros)));
+        }
+    }
+
+    @Test
+    void checkResumesAfterGapAtNextBackup() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.pass(10);
+            source.setArchive(null);
+            source.write(3, 60);
+            source.checkpoint();
+            source.setArchive(REPOSITORY.toString());
+            source.pass(10);
+            long csn = source.backUp(null).point().csn();
+            source.write(3, 60);
+            source.pass(10);
+            assertEquals(List.of("archive"), source.check());
+            flip(source.files, archiveFileAfter(source, csn), 20);
+            assertEquals(List.of("archive", "archive"), source.check());
+        }
+    }
+
+    @Test
+    void reportsDamagedFileWrittenAfterClockWasSetBack() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.pass(10);
+            long csn = source.csn();
+            source.write(3, 60);
+            source.pass(10);
+            Path last = archiveFileAfter(source, csn);
+            flip(source.files, last, 20);
+            String name = String.valueOf(last.getFileName());
+            source.files.rename(last, last.resolveSibling(name.replaceFirst("\\d+\\.records", "1.records")));
+            assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "damaged", () -> source.restore(RecoveryTarget.LATEST));
+        }
+    }
+
+    @Test
+    void failedRetentionReportsCompleteBackup() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            flip(source.files, filesIn(source, "backups").get(0), 30);
+            assertFails(
+                    ErrorCode.FILE_CORRUPTED,
+                    "backup 2 is complete",
+                    () -> source.backUp(new RetentionPolicy(2, null)));
         }
     }
 

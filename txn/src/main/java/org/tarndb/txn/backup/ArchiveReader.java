@@ -92,13 +92,17 @@ final class ArchiveReader implements AutoCloseable {
         }
     }
 
-    private boolean openNext() {
-        List<ArchiveFile> candidates = unread.stream()
+    /** Returns the unread files that contain the next CSN, in order of preference. */
+    List<ArchiveFile> candidates() {
+        return unread.stream()
                 .filter(file -> file.previous().csn() <= point.csn()
                         && point.csn() < file.last().csn())
                 .sorted(LATEST_FIRST)
                 .toList();
-        for (ArchiveFile file : candidates) {
+    }
+
+    private boolean openNext() {
+        for (ArchiveFile file : candidates()) {
             unread.remove(file);
             current = file;
             Path path = temporary.reservePath();
@@ -119,7 +123,8 @@ final class ArchiveReader implements AutoCloseable {
     }
 
     private @Nullable JournalRecord requireEnd() {
-        if (end == null || end.compareTo(point) <= 0) {
+        // Damage counts even in a file with earlier times, because the clock may have been set back.
+        if (damage == null && (end == null || end.compareTo(point) <= 0)) {
             return null;
         }
         throw unreachable(damage == null ? "archive has a gap" : "archive is damaged", point)

@@ -105,7 +105,7 @@ final class BackupJob implements AutoCloseable {
             Checkpoint checkpoint = Checkpoint.of(exported, Recovery.standaloneProperties(version, state.outcomes()));
             Map<Long, String> names = new TreeMap<>();
             checkpoint.runs().forEach(run -> names.put(run.number(), nameOf(run, run.number() > lastNumber)));
-            upload(checkpoint.runs(), names);
+            repository.repeatUntilLocked(() -> upload(checkpoint.runs(), names));
             long id = repository.backups().stream()
                             .mapToLong(BackupInfo::id)
                             .max()
@@ -220,15 +220,23 @@ final class BackupJob implements AutoCloseable {
             StoreMaintenance maintenance,
             SortFiles sorts) {
         Long micros = target.micros();
-        if (micros != null && micros <= backup.createdMicros()) {
-            return; // The backup has every commit that was confirmed at that time.
-        }
+        // Such a backup needs no archive. It is still read if present, because the backup's node may have lagged.
+        boolean createdAfterTarget = micros != null && micros <= backup.createdMicros();
         RunDirectory runs = maintenance.stores().directory();
         long writtenBytes = runs.writtenBytes();
         try (ArchiveReader archive = new ArchiveReader(repository, sorts, backup.point())) {
+            // Retention deletes a descriptor first, so the reader has listed all files if the descriptor remains.
+            if (repository.backups().stream().noneMatch(listed -> listed.id() == backup.id())) {
+                throw new TarnException(
+                                ErrorCode.BACKUP_NOT_FOUND, "backup " + backup.id() + " was deleted during the restore")
+                        .withHint("Repeat the restore.");
+            }
+            if (createdAfterTarget && archive.candidates().isEmpty()) {
+                return;
+            }
             while (!Objects.equals(target.csn(), archive.point().csn())) {
                 JournalRecord record = archive.next();
-                if (record == null && (micros != null || target.csn() != null)) {
+                if (record == null && !createdAfterTarget && (micros != null || target.csn() != null)) {
                     throw ArchiveReader.unreachable("archive ends before the recovery target", archive.point());
                 }
                 if (record == null || !target.includes(archive.point())) {
@@ -249,7 +257,7 @@ final class BackupJob implements AutoCloseable {
         doneBytes.addAndGet(ArchiveFile.HEADER_BYTES + record.sizeBytes());
     }
 
-    /** Reads all backups and the archive, and returns one result for each. */
+    /** Reads all backups and the archive, and returns a result for each backup and each part of the archive. */
     List<CheckResult> check() {
         List<BackupInfo> backups = repository.requireBackups();
         totalBytes.set(repository.store.list(BackupRepository.RUNS).values().stream()
@@ -263,13 +271,13 @@ final class BackupJob implements AutoCloseable {
             results.add(new CheckResult(
                     status, "backup " + backup.id(), 0, backup.point().toString()));
         }
-        repository.archiveFiles().stream()
+        long firstCsn = repository.archiveFiles().stream()
                 .mapToLong(file -> file.previous().csn())
                 .min()
-                .ifPresent(firstCsn -> results.add(checkArchive(backups.stream()
-                        .filter(backup -> backup.point().csn() >= firstCsn)
-                        .findFirst()
-                        .orElse(backups.get(backups.size() - 1)))));
+                .orElse(-1);
+        if (firstCsn >= 0) {
+            checkArchive(backups, firstCsn, results);
+        }
         return results;
     }
 
@@ -289,15 +297,27 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
-    private CheckResult checkArchive(BackupInfo start) {
-        try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
-            String status = statusOf(() -> {
-                for (JournalRecord record; (record = archive.next()) != null; ) {
-                    pacer.run();
-                    countRecord(record);
+    /** Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. */
+    private void checkArchive(List<BackupInfo> backups, long firstCsn, List<CheckResult> results) {
+        long uncheckedCsn =
+                Math.min(firstCsn, backups.get(backups.size() - 1).point().csn());
+        for (BackupInfo start : backups) {
+            if (start.point().csn() < uncheckedCsn) {
+                continue;
+            }
+            try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
+                String status = statusOf(() -> {
+                    for (JournalRecord record; (record = archive.next()) != null; ) {
+                        pacer.run();
+                        countRecord(record);
+                    }
+                });
+                results.add(new CheckResult(status, "archive", 0, "from " + start.point() + " to " + archive.point()));
+                if (status.equals(CheckResult.OK)) {
+                    return;
                 }
-            });
-            return new CheckResult(status, "archive", 0, "from " + start.point() + " to " + archive.point());
+                uncheckedCsn = archive.point().csn() + 1;
+            }
         }
     }
 

@@ -71,12 +71,14 @@ final class BackupRepository implements AutoCloseable {
     /** Makes a database the owner of an empty location. Throws BACKUP_TARGET_NOT_EMPTY if it is otherwise in use. */
     void claim(UUID databaseId) {
         String owner = databaseId.toString();
-        if (owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet())) {
+        boolean isNew =
+                owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet());
+        if (isNew) {
             store.put(OWNER + "/" + owner, new byte[0]);
         }
         Set<String> owners = owners();
         if (!owners.equals(Set.of(owner))) {
-            if (owners.contains(owner)) {
+            if (isNew) { // An established owner never withdraws in favor of a late competitor.
                 store.delete(OWNER + "/" + owner);
             }
             throw new TarnException(
@@ -100,9 +102,13 @@ final class BackupRepository implements AutoCloseable {
     /** Excludes the backups of other nodes until {@link #close}. Throws BACKUP_IN_PROGRESS. */
     void lock(UUID nodeId) {
         lockKey = LOCKS + "/" + nodeId;
+        acquireLock();
+    }
+
+    private void acquireLock() {
         putLock();
         for (String holder : completed(LOCKS)) {
-            Instant expiry = holder.equals(nodeId.toString()) ? Instant.MIN : expiryOf(holder);
+            Instant expiry = (LOCKS + "/" + holder).equals(lockKey) ? Instant.MIN : expiryOf(holder);
             if (expiry.isAfter(renewed)) {
                 throw new TarnException(
                                 ErrorCode.BACKUP_IN_PROGRESS, "another node is writing a backup to \"" + address + "\"")
@@ -130,16 +136,35 @@ final class BackupRepository implements AutoCloseable {
                 new ByteWriter().putLong(renewed.toEpochMilli()).toBytes());
     }
 
-    /** Renews the lock if that is due. Throws BACKUP_IN_PROGRESS if it is about to expire. */
-    void renewLock() {
+    /** Renews the lock if that is due. Returns false if it is too late, because the lock may expire first. */
+    boolean renewLock() {
         Duration age = Duration.between(renewed, env.clock().now());
         if (age.compareTo(LEASE.dividedBy(2)) > 0) {
-            throw new TarnException(
-                            ErrorCode.BACKUP_IN_PROGRESS, "lock on backup location \"" + address + "\" has expired")
-                    .withHint("Repeat the backup. It reuses the files that were copied.");
+            return false;
         }
         if (age.compareTo(RENEWAL) > 0) {
             putLock();
+        }
+        return true;
+    }
+
+    /**
+     * Runs an action that adds runs, and repeats it until the lock was held throughout. Copying one large run can
+     * outlast the lease, after which another node may have deleted runs. Throws BACKUP_IN_PROGRESS.
+     */
+    void repeatUntilLocked(Runnable action) {
+        action.run();
+        while (!renewLock()) {
+            acquireLock();
+            action.run();
+        }
+    }
+
+    private void requireLock() {
+        if (!renewLock()) {
+            throw new TarnException(
+                            ErrorCode.BACKUP_IN_PROGRESS, "lock on backup location \"" + address + "\" has expired")
+                    .withHint("Repeat the backup. It reuses the files that were copied.");
         }
     }
 
@@ -183,7 +208,7 @@ final class BackupRepository implements AutoCloseable {
         out.putVarint(runNames.size());
         runNames.forEach((number, name) -> out.putVarint(number).putString(name));
         checkpoint.write(out);
-        renewLock();
+        requireLock();
         store.put(keyOf(backup), FileSection.encode(DESCRIPTOR, out.toBytes()));
     }
 
@@ -262,7 +287,7 @@ final class BackupRepository implements AutoCloseable {
     }
 
     private void delete(String key) {
-        renewLock();
+        requireLock();
         store.delete(key);
     }
 

@@ -109,7 +109,14 @@ public final class Backups {
                 backup = job.backUp(pipeline.confirmedState(), nowMicros);
             }
             if (retention != null) {
-                job.repository.expire(retention);
+                try {
+                    job.repository.expire(retention);
+                } catch (TarnException e) {
+                    throw e.wrap(
+                            e.code(),
+                            "backup " + backup.id() + " is complete, but old backups could not be deleted: "
+                                    + e.primaryMessage());
+                }
             }
             return backup;
         } finally {
