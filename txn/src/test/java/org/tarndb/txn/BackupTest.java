@@ -414,6 +414,17 @@ class BackupTest {
     }
 
     @Test
+    void retentionKeepsBackupWithLaterCommits() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            Path backup = filesIn(source, "backups").get(0);
+            String name = String.valueOf(backup.getFileName());
+            source.files.rename(backup, backup.resolveSibling(name.replaceFirst("-(\\d+\\.)", "-9$1")));
+            source.backUp(new RetentionPolicy(1, null));
+            assertEquals(2, source.list().size());
+        }
+    }
+
+    @Test
     void failedRetentionReportsCompleteBackup() {
         try (BackupFixture source = archiving(1, LSM)) {
             flip(source.files, filesIn(source, "backups").get(0), 30);

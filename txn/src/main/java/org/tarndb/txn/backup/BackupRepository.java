@@ -268,6 +268,14 @@ final class BackupRepository implements AutoCloseable {
                         .isAfter(env.clock().now().minus(age))) {
             first--;
         }
+        // A backup of a lagging node or an outdated copy must not displace one with later commits.
+        CommitPoint newest = backups.get(backups.size() - 1).point();
+        for (int i = first - 1; i >= 0; i--) {
+            CommitPoint point = backups.get(i).point();
+            if (newest.isWithin(point) && !newest.equals(point)) {
+                first = i;
+            }
+        }
         List<BackupInfo> retained = backups.subList(first, backups.size());
         Set<String> neededRuns = new HashSet<>();
         retained.forEach(backup -> neededRuns.addAll(read(backup).runNames().values()));
