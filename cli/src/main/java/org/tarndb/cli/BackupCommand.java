@@ -50,12 +50,12 @@ abstract class BackupCommand extends BaseCommand {
     }
 
     /**
-     * Runs a statement and passes each row of its result to an action.
+     * Runs a statement, passes each row of its result to an action, and returns whether there were any rows.
      *
      * @param locations the only places that the connection may access, so that no publication runs
      * @param options the entries of the WITH clause
      */
-    private void run(String database, List<String> locations, String sql, List<String> options, RowAction action)
+    private boolean run(String database, List<String> locations, String sql, List<String> options, RowAction action)
             throws SQLException {
         DatabaseUrl url = DatabaseUrl.of(database)
                 .allowing(locations.stream().map(BackupCommand::allowedEntry).collect(Collectors.joining(",")));
@@ -74,9 +74,12 @@ abstract class BackupCommand extends BaseCommand {
                     () -> printProgress(monitor), PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
             try (ResultSet rows = statement.executeQuery(
                     sql + (allOptions.isEmpty() ? "" : " WITH (" + String.join(", ", allOptions) + ")"))) {
+                boolean found = false;
                 while (rows.next()) {
                     action.accept(rows);
+                    found = true;
                 }
+                return found;
             }
         } finally {
             timer.shutdown();
@@ -147,13 +150,16 @@ abstract class BackupCommand extends BaseCommand {
 
         @Override
         public Integer call() throws SQLException {
-            super.run(
+            boolean found = super.run(
                     DatabaseUrl.IN_MEMORY,
                     List.of(location),
                     (check ? "CHECK" : "SHOW") + " BACKUPS FROM " + quote(location),
                     List.of(),
                     check ? this::printResult : this::print);
-            return failed ? ExitCode.SOFTWARE : ExitCode.OK;
+            if (!found) {
+                commandLine().getErr().println("No backup exists in " + location);
+            }
+            return failed || !found ? ExitCode.SOFTWARE : ExitCode.OK;
         }
 
         private void printResult(ResultSet result) throws SQLException {

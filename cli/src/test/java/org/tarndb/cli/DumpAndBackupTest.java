@@ -148,6 +148,7 @@ class DumpAndBackupTest {
         csv("INSERT INTO t VALUES (8)", path("a"));
         assertEquals(0, tarn("backup", path("a"), path(name), "--retain=2", "--retain-days=1"));
         assertEquals(0, tarn("backups", path(name)));
+        assertEquals(1, tarn("backups", path("missing")));
         assertEquals(0, tarn("backups", path(name), "--check"));
         assertEquals(0, tarn("restore", path(name), path("b"), "--backup=1"));
         assertEquals(1, tarn("restore", path(name), path("b")), "the directory is not empty");
