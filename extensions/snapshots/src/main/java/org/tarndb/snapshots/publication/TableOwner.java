@@ -10,7 +10,7 @@ import org.tarndb.storage.error.TarnException;
  * A source table in its role as the only publisher of a location.
  *
  * <p>The table owns a location whose properties contain its database ID and table ID. After a takeover, the catalog
- * must also contain the takeover's ID, because two databases restored from one backup have the same database ID.
+ * must also contain the takeover's ID, because copies of a database directory have the same database ID.
  *
  * @param catalog the catalog of the database version being published
  */
