@@ -24,7 +24,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 /** Tests the lock table's rules with deterministic schedules. */
 class LockTableTest {
     private static final long TIMEOUT_NANOS = 5_000_000;
-    private static final LockKey A = LockKey.row(1, new byte[] {'a'});
+    private static final LockKey A = LockKey.advisory("a");
     private static final LockKey B = LockKey.row(1, new byte[] {'b'});
     private static final LockKey C = LockKey.uniqueKey(2, new byte[] {'c'});
     private static final LockKey TABLE = LockKey.table(1);
@@ -176,6 +176,31 @@ class LockTableTest {
         t2.release();
         scheduler.runUntilIdle();
         reader.result();
+    }
+
+    /** Readers overlap so that the row is never free. Each holds it for 5 ms. */
+    @Test
+    void readersPassWaitingRowWriterButDoNotStarveIt() {
+        long stepNanos = 5_000_000;
+        TestOwner reader = new TestOwner(10, scheduler.nanoTime());
+        assertTrue(locks.tryAcquire(reader, B, SHARE));
+        Call<?> writer = t1.lock(B, EXCLUSIVE, Waits.NO_DEADLINE);
+        int passed = 0;
+        while (passed < 100) {
+            TestOwner next = new TestOwner(11 + passed, scheduler.nanoTime());
+            if (!locks.tryAcquire(next, B, SHARE)) {
+                break;
+            }
+            passed++;
+            locks.releaseAll(reader);
+            reader = next;
+            scheduler.advance(stepNanos);
+            scheduler.runUntilIdle();
+        }
+        assertTrue(passed > 0 && passed < 10, passed + " readers passed");
+        locks.releaseAll(reader);
+        scheduler.runUntilIdle();
+        writer.result();
     }
 
     @Test
