@@ -139,16 +139,21 @@ public final class Transaction {
      */
     public ReadView queryView(Cancellation cancellation) {
         requireActive();
-        DatabaseVersion awaited = state.minimumVersion();
         try {
-            if (awaited != null) {
-                new RunningStatement(state, awaited, cancellation).awaitDecided(awaited);
-            }
-            state.abortSignal().throwIfCancelled();
+            awaitDependencies(cancellation);
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
         return state.viewOf(state.versionToRead());
+    }
+
+    /** Waits and fails like {@link #queryView}, but leaves the rollback to the caller. */
+    public void awaitDependencies(Cancellation cancellation) {
+        DatabaseVersion awaited = state.minimumVersion();
+        if (awaited != null) {
+            new RunningStatement(state, awaited, cancellation).awaitDecided(awaited);
+        }
+        state.abortSignal().throwIfCancelled();
     }
 
     /**

@@ -109,7 +109,7 @@ public record ExplainPlan(Explain options, StatementPlan explained) implements C
                     discard(((QueryPlan) plan).open(scope.view(), context));
                 }
             });
-            return executed.get();
+            return Objects.requireNonNull(executed.get());
         }
         return explained;
     }

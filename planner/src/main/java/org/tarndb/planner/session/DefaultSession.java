@@ -175,6 +175,7 @@ public final class DefaultSession implements Session {
         try {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
+            transaction.awaitDependencies(cancellation); // The error may rest on DDL that is about to roll back.
             // The statement may be valid for the definition that a running migration is about to commit.
             TableDef target = targetOf(parsed, transaction::view, e);
             if (target != null && transaction.awaitDdl(target, cancellation)) {

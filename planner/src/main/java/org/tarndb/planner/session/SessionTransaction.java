@@ -346,6 +346,14 @@ final class SessionTransaction {
         return transaction == null ? database.confirmed() : transaction.view();
     }
 
+    /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */
+    void awaitDependencies(Cancellation cancellation) {
+        Transaction transaction = open;
+        if (transaction != null && transaction.isActive()) {
+            transaction.awaitDependencies(cancellation);
+        }
+    }
+
     /** Returns the view for a query, starting a transaction unless the query auto-commits. */
     ReadView viewForQuery(Cancellation cancellation) {
         return commitsEachStatement() ? database.confirmed() : current().queryView(cancellation);
@@ -452,8 +460,10 @@ final class SessionTransaction {
     /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
     void afterError(TarnException error) {
         Transaction transaction = open;
-        // A deadlock on an explicit lock arises outside the transaction, which must still be rolled back.
-        if (error.code() != ErrorCode.DEADLOCK_DETECTED && (transaction == null || transaction.isActive())) {
+        // These errors can arise outside the transaction, from an explicit lock or planning, but must still end it.
+        boolean fatal = error.code() == ErrorCode.DEADLOCK_DETECTED
+                || (error.code() == ErrorCode.DEPENDENCY_ROLLED_BACK && transaction != null);
+        if (!fatal && (transaction == null || transaction.isActive())) {
             return;
         }
         abort();

@@ -39,7 +39,8 @@ class MigrationModelTest {
 
     @Test
     void equalsSerialExecutionInCommitOrder() {
-        seeds(200).forEach(seed -> {
+        // In the last seeds, a statement is planned on DDL that then rolls back.
+        LongStream.concat(seeds(200), LongStream.of(4886, 52919, 75404)).forEach(seed -> {
             Schedule schedule = new Schedule(seed, true);
             try {
                 schedule.run();
