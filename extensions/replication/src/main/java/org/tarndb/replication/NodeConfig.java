@@ -189,6 +189,8 @@ final class NodeConfig {
         Log.setPurgeGap(properties, 1);
         // Ratis then waits for the watermark after it has synced the log, instead of before.
         Log.StateMachineData.setSync(properties, false);
+        // Ratis 3.3 would acknowledge and discard an append that starts at the same index as an unfinished one.
+        Log.setAppendEntriesComposeEnabled(properties, false);
         // Logging the commit index would cost a second sync for each entry.
         Log.setLogMetadataEnabled(properties, false);
         // The leader only notifies a node that is too far behind, which then fetches the database.

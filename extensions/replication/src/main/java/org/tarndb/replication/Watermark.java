@@ -6,7 +6,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -32,8 +35,8 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
 
     private final LogDirectory directory;
 
-    @GuardedBy("this")
-    private Value value;
+    /** The durable value. Written under the monitor. */
+    private volatile Value value;
 
     /** The first removed index of each truncation that is queued behind earlier appends. */
     @GuardedBy("this")
@@ -109,22 +112,42 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
         };
     }
 
-    /** Delays a vote until its term is durable. */
+    /** Delays a vote until its term is durable, and holds back acknowledgments that the watermark does not cover. */
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         return next.startCall(
                 new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
                     @Override
+                    @SuppressWarnings("unchecked") // The reply keeps its type.
                     public void sendMessage(R message) {
                         if (message instanceof RequestVoteReplyProto vote
                                 && vote.getServerReply().getSuccess()) {
                             raiseTerm(vote.getTerm());
                         }
-                        super.sendMessage(message);
+                        super.sendMessage(
+                                message instanceof AppendEntriesReplyProto reply ? (R) verify(reply) : message);
                     }
                 },
                 headers);
+    }
+
+    /**
+     * Replaces a premature acknowledgment with a request to send the entries again. Ratis acknowledges a repeated entry
+     * without waiting for its sync, and does not check whether the node has voted in a later term during the append.
+     */
+    private AppendEntriesReplyProto verify(AppendEntriesReplyProto reply) {
+        Value durable = value;
+        if (reply.getResult() != AppendResult.SUCCESS
+                || (reply.getMatchIndex() <= durable.index && reply.getTerm() >= durable.term)) {
+            return reply;
+        }
+        return reply.toBuilder()
+                .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+                .setResult(AppendResult.INCONSISTENCY)
+                .setMatchIndex(RaftLog.INVALID_LOG_INDEX)
+                .setNextIndex(Math.min(reply.getNextIndex(), durable.index + 1))
+                .build();
     }
 
     @GuardedBy("this")

@@ -17,8 +17,15 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -29,6 +36,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -114,25 +122,106 @@ class DiskFaultTest {
         Files.write(manifest, bytes);
     }
 
-    private boolean requestVote(String voter, String candidate, long term) throws SQLException {
-        RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(cluster.local(voter, "cluster_id")));
-        ManagedChannel channel = NettyChannelBuilder.forAddress(
-                        "127.0.0.1", Member.parseAddress(cluster.address(voter)).getPort())
+    private UUID clusterId(String node) throws SQLException {
+        return UUID.fromString(cluster.local(node, "cluster_id"));
+    }
+
+    private LogDirectory logDirectory(String node) throws SQLException {
+        ClusterOptions options =
+                new ClusterOptions("a", "a=127.0.0.1:1", "", "", Duration.ofSeconds(1), "", "", "", "");
+        return new LogDirectory(new NodeConfig(FileSystem.local(), directory.resolve(node), options), clusterId(node));
+    }
+
+    private ManagedChannel connect(String node) {
+        return NettyChannelBuilder.forAddress(
+                        "127.0.0.1", Member.parseAddress(cluster.address(node)).getPort())
                 .usePlaintext()
                 .build();
+    }
+
+    private RaftRpcRequestProto.Builder header(String sender, String receiver) throws SQLException {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(ByteString.copyFromUtf8(sender))
+                .setReplyId(ByteString.copyFromUtf8(receiver))
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(RaftGroupId.valueOf(clusterId(receiver)).toByteString()));
+    }
+
+    private boolean requestVote(String voter, String candidate, long term) throws SQLException {
+        ManagedChannel channel = connect(voter);
         try {
             return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
                     .requestVote(RequestVoteRequestProto.newBuilder()
-                            .setServerRequest(RaftRpcRequestProto.newBuilder()
-                                    .setRequestorId(ByteString.copyFromUtf8(candidate))
-                                    .setReplyId(ByteString.copyFromUtf8(voter))
-                                    .setRaftGroupId(
-                                            RaftGroupIdProto.newBuilder().setId(group.toByteString())))
+                            .setServerRequest(header(candidate, voter))
                             .setCandidateTerm(term)
                             .setCandidateLastEntry(TermIndex.valueOf(term, 1).toProto())
                             .build())
                     .getServerReply()
                     .getSuccess();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    /** Sends entries of term 100 from node a to node c, on a new stream. */
+    private CompletableFuture<AppendEntriesReplyProto> append(ManagedChannel channel, TermIndex previous, int count)
+            throws SQLException {
+        AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header("a", "c"))
+                .setLeaderTerm(100)
+                .setPreviousLog(previous.toProto());
+        for (int i = 1; i <= count; i++) {
+            request.addEntries(LogEntryProto.newBuilder()
+                    .setTerm(100)
+                    .setIndex(previous.getIndex() + i)
+                    .setMetadataEntry(MetadataProto.getDefaultInstance()));
+        }
+        CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
+        RaftServerProtocolServiceGrpc.newStub(channel)
+                .appendEntries(new StreamObserver<>() {
+                    @Override
+                    public void onNext(AppendEntriesReplyProto value) {
+                        reply.complete(value);
+                    }
+
+                    @Override
+                    public void onError(Throwable error) {
+                        reply.completeExceptionally(error);
+                    }
+
+                    @Override
+                    public void onCompleted() {}
+                })
+                .onNext(request.build());
+        return reply;
+    }
+
+    @Test
+    void slowFollowerAcknowledgesOnlyDurableEntriesOfARepeatedAppend() throws Exception {
+        startWithRows();
+        for (String node : NODES) {
+            cluster.stop(node);
+        }
+        start("c");
+        LogDirectory log = logDirectory("c");
+        LogSegments segments = log.readLog(new LogPosition(clusterId("c"), clusterId("c"), 0, 0, 1));
+        TermIndex last =
+                TermIndex.valueOf(segments.lastTerm(), log.readWatermark().index());
+        ManagedChannel channel = connect("c");
+        try {
+            append(channel, last, 0).get();
+            CompletableFuture<AppendEntriesReplyProto> longer;
+            try (TestDisk.Hang hang = TestDisk.hang(directory.resolve("c"))) {
+                CompletableFuture<AppendEntriesReplyProto> first = append(channel, last, 1);
+                hang.reached().get();
+                assertEquals(
+                        AppendResult.INCONSISTENCY,
+                        append(channel, last, 1).get(60, TimeUnit.SECONDS).getResult());
+                longer = append(channel, last, 2);
+                assertFalse(first.isDone());
+            }
+            assertEquals(last.getIndex() + 2, longer.get().getMatchIndex());
+            assertEquals(last.getIndex() + 2, log.readWatermark().index());
         } finally {
             channel.shutdownNow();
         }
@@ -258,13 +347,8 @@ class DiskFaultTest {
     @Test
     void onlyMemberReportsDamageAndKeepsItsFiles() throws Exception {
         cluster.startAll("a", "");
-        UUID id = UUID.fromString(cluster.local("a", "cluster_id"));
-        LogDirectory log = new LogDirectory(
-                new NodeConfig(
-                        FileSystem.local(),
-                        directory.resolve("a"),
-                        new ClusterOptions("a", "a=127.0.0.1:1", "", "", Duration.ofSeconds(1), "", "", "", "")),
-                id);
+        UUID id = clusterId("a");
+        LogDirectory log = logDirectory("a");
         List<Long> written = new CopyOnWriteArrayList<>();
         TestDisk.BEFORE_WRITE.put(
                 directory.resolve("a"),

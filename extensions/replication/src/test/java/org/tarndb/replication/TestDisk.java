@@ -18,7 +18,8 @@ public final class TestDisk implements ReplicatedLog.Provider {
     static final Map<Path, Runnable> BEFORE_WRITE = new ConcurrentHashMap<>();
 
     /** A disk whose writes block until it is closed. */
-    record Hang(Path database, CompletableFuture<Boolean> succeeds) implements AutoCloseable {
+    record Hang(Path database, CompletableFuture<Void> reached, CompletableFuture<Boolean> succeeds)
+            implements AutoCloseable {
         void failWrites() {
             succeeds.complete(false);
         }
@@ -31,8 +32,9 @@ public final class TestDisk implements ReplicatedLog.Provider {
     }
 
     static Hang hang(Path database) {
-        Hang hang = new Hang(database, new CompletableFuture<>());
+        Hang hang = new Hang(database, new CompletableFuture<>(), new CompletableFuture<>());
         BEFORE_WRITE.put(database, () -> {
+            hang.reached.complete(null);
             if (!hang.succeeds.join()) {
                 throw new TarnException(ErrorCode.IO_ERROR, "injected failure");
             }
