@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -397,6 +398,17 @@ class ReplicationTest {
         assertEquals(
                 ErrorCode.VERSION_NOT_AVAILABLE,
                 assertThrows(TarnException.class, () -> history.atCsn(csn - 1)).code());
+    }
+
+    /** The log's supervisor must be able to replace a leader whose committer hangs in a read under the latch. */
+    @Test
+    void leaderIgnoresLeaderDescriptionWithoutTakingTheLatch() throws Exception {
+        first.db.pipeline().holdLatch();
+        try {
+            CompletableFuture.runAsync(() -> first.replica().setLeader(null)).get(10, TimeUnit.SECONDS);
+        } finally {
+            first.db.pipeline().releaseLatch();
+        }
     }
 
     @Test

@@ -304,6 +304,9 @@ public final class Replica {
 
     /** Sets the description of the leader that rejected writers receive. Null means that no leader is known. */
     public void setLeader(@Nullable String leader) {
+        if (pipeline.isLeader()) {
+            return; // A committer may hold the latch while it waits for a hung disk.
+        }
         pipeline.underLatch(() -> {
             if (!pipeline.isLeader()) {
                 pipeline.stepDown(followerError(leader));
