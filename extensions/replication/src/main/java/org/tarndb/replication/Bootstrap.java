@@ -21,7 +21,6 @@ final class Bootstrap {
     private final NodeContext context;
     private final NodeConfig config;
     private final Replica replica;
-    private final long startNanos = System.nanoTime();
 
     /** Whether the replica's state was replaced after its latest checkpoint. */
     private boolean unsaved;
@@ -164,13 +163,7 @@ final class Bootstrap {
             Contact contact = source.get();
             if (contact.report.members().size() > 3 && requiredIndex(contact.cluster, logIntact) == Long.MAX_VALUE) {
                 // An unreachable candidate may still count on a vote that this node has forgotten.
-                long elapsedNanos = System.nanoTime() - startNanos;
-                Calls.pause(
-                        config.options
-                                .electionTimeout()
-                                .minusNanos(elapsedNanos)
-                                .toMillis(),
-                        context.closing());
+                Calls.pause(config.options.electionTimeout().toMillis(), context.closing());
             }
             long term = survey.contacts.stream()
                     .filter(other -> other.cluster.equals(contact.cluster))
