@@ -107,6 +107,8 @@ class MigrationModelTest {
 
         /** The transactions that have prepared, in CSN order, including those that were rolled back later. */
         private final List<Attempt> prepared = new ArrayList<>();
+        /** The position of each CSN in that list. */
+        private final Map<Long, Integer> positions = new HashMap<>();
         /** The first and last position in that list at which each transaction may have taken effect. */
         private final Map<Attempt, int[]> windows = new LinkedHashMap<>();
 
@@ -156,9 +158,12 @@ class MigrationModelTest {
                 clients.add(db.connect());
                 clients.get(clients.size() - 1).run("SET default_transaction_isolation = '" + program.isolation + "'");
             }
-            journal.onAppend(csn -> prepared.add(Objects.requireNonNull(
-                            programsByThread.get(Thread.currentThread().getName()))
-                    .current()));
+            journal.onAppend(csn -> {
+                positions.put(csn, prepared.size());
+                prepared.add(Objects.requireNonNull(
+                                programsByThread.get(Thread.currentThread().getName()))
+                        .current());
+            });
             for (int events = 0; !workload.programs.stream().allMatch(Program::isDone); events++) {
                 assertTrue(events < 5000, "stalled");
                 int next = random.nextInt(actors.size() + (faults ? 2 : 0));
@@ -192,8 +197,11 @@ class MigrationModelTest {
         }
 
         private void step(Program program, Client client, ControlledJournal journal) {
-            int[] window = windows.computeIfAbsent(program.next(), attempt ->
-                    new int[] {prepared.size() - journal.pendingCsns().size(), 0});
+            int firstPending = journal.pendingCsns().stream()
+                    .findFirst()
+                    .map(positions::get)
+                    .orElse(prepared.size());
+            int[] window = windows.computeIfAbsent(program.next(), attempt -> new int[] {firstPending, 0});
             program.step(sql -> {
                 String name = Thread.currentThread().getName();
                 log.add(name + " (" + program.isolation + "): " + sql);
