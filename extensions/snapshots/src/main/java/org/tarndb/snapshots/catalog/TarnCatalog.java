@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.catalog;
 
+import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.util.Arrays;
@@ -62,12 +63,13 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
     /** Matches the key of a final or staged manifest, and captures the table's directory. */
     private static final Pattern MANIFEST_KEY = Pattern.compile("(.+)/metadata/v\\d+\\.metadata\\.json[^/]*");
 
+    private final ReentrantLock lock = new ReentrantLock();
     private String name = "tarn";
     private String manifestStore = ManifestStores.NONE;
     private @Nullable ReadOnlyFileIO io;
 
     /** The open manifest store if it is remote. A local one is not kept open, because it could lock out publishers. */
-    @GuardedBy("this")
+    @GuardedBy("lock")
     private @Nullable ExternalManifestStore remoteRows;
 
     /** Creates a catalog that must be {@linkplain #initialize initialized}. */
@@ -126,11 +128,16 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
         return new PublishedTableOperations(io().store(), log, prefix).current();
     }
 
-    private synchronized ExternalManifestStore remoteRows(Env env) throws IOException {
-        if (remoteRows == null) {
-            remoteRows = ManifestStores.open(manifestStore, env);
+    private ExternalManifestStore remoteRows(Env env) throws IOException {
+        lock.lock();
+        try {
+            if (remoteRows == null) {
+                remoteRows = ManifestStores.open(manifestStore, env);
+            }
+            return remoteRows;
+        } finally {
+            lock.unlock();
         }
-        return remoteRows;
     }
 
     private static void warn(ManifestTable table, long version, ProtocolListener.Step step, TarnException cause) {
@@ -251,17 +258,21 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public void close() throws IOException {
+        lock.lock();
         try (FileIO files = io;
                 ExternalManifestStore rows = remoteRows) {
             remoteRows = null;
             super.close();
+        } finally {
+            lock.unlock();
         }
     }
 
     /** The read-only operations of one table. Thread-safe. */
     private final class Operations implements TableOperations {
         private final String prefix;
+        private final ReentrantLock refreshLock = new ReentrantLock();
         private volatile @Nullable TableMetadata current;
 
         Operations(String prefix) {
@@ -275,7 +286,16 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
         }
 
         @Override
-        public synchronized TableMetadata refresh() {
+        public TableMetadata refresh() {
+            refreshLock.lock();
+            try {
+                return loadLatest();
+            } finally {
+                refreshLock.unlock();
+            }
+        }
+
+        private TableMetadata loadLatest() {
             TableMetadata latest = load(prefix);
             if (latest == null) {
                 throw new NoSuchTableException("no table is published in directory \"%s\"", prefix);
