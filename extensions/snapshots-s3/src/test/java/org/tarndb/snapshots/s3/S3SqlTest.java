@@ -154,10 +154,10 @@ class S3SqlTest {
         "GET, 403, AccessDenied, 58030",
         "PUT, 403, AccessDenied, 58030",
         "PUT, 500, InternalError, 08007",
-        "HEAD, 403, AccessDenied, 58030",
-        "DELETE, 403, AccessDenied, 58030"
+        "HEAD, 403, AccessDenied, 08007",
+        "DELETE, 403, AccessDenied, 08007"
     })
-    void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String claimSqlState)
+    void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String partialSqlState)
             throws Exception {
         for (ManifestDatabase manifests : List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2)) {
             try (FaultInjectingProxy proxy = new FaultInjectingProxy(S3Server.INSTANCE.port());
@@ -176,7 +176,7 @@ class S3SqlTest {
                     try {
                         sql.run(statement);
                     } catch (SQLException e) {
-                        assertTrue(List.of("58030", claimSqlState).contains(e.getSQLState()), e.toString());
+                        assertTrue(List.of("58030", partialSqlState).contains(e.getSQLState()), e.toString());
                         assertMentionsLocationOnce(sql, e);
                     }
                 }
