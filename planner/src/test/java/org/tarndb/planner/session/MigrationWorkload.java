@@ -182,7 +182,8 @@ final class MigrationWorkload {
                 .replace("$columns", COLUMNS.formatted(value))
                 .replace("$value", Integer.toString(value))
                 .split("; "));
-        if (script.startsWith("LOCK") || random.nextInt(3) > 0) {
+        // For the same reason, only READ COMMITTED writers can use a new table before it is filled.
+        if (script.startsWith("LOCK") || random.nextInt(3) > 0 || (!readCommitted && script.contains("INSERT"))) {
             return List.of(new Unit(statements, true));
         }
         // A backfill or copy is serializable with concurrent writers only under a lock.
