@@ -13,12 +13,10 @@ import java.util.stream.Stream;
  */
 final class MigrationWorkload {
     private static final int WRITERS = 3;
-    private static final String COLUMNS =
-            "(id int, a text, b text, n int DEFAULT %d, CONSTRAINT k%<d PRIMARY KEY (id))";
 
     static final List<String> SETUP = List.of(
-            "CREATE TABLE t " + COLUMNS.formatted(1),
-            "CREATE TABLE u " + COLUMNS.formatted(2),
+            "CREATE TABLE t " + columns(1),
+            "CREATE TABLE u " + columns(2),
             "INSERT INTO t (id, a) VALUES (10, 'p'), (11, 'q'), (12, 'r')",
             "INSERT INTO u (id, a) VALUES (20, 'x'), (21, 'y'), (22, 'z')");
     static final List<String> TABLES = List.of("t", "u", "previous", "copy");
@@ -74,7 +72,7 @@ final class MigrationWorkload {
             Attempt attempt = next();
             Unit unit = units.get(attempts.size() - 1);
             if (unit.inBlock && position == 0) {
-                connection.apply("BEGIN");
+                String unused = connection.apply("BEGIN");
             }
             String sql = position < unit.statements.size() ? unit.statements.get(position++) : "COMMIT";
             String outcome = connection.apply(sql);
@@ -90,7 +88,7 @@ final class MigrationWorkload {
             if (outcome.startsWith(Client.ERROR)) {
                 attempt.failure = outcome.substring(Client.ERROR.length());
                 if (unit.inBlock) {
-                    connection.apply("ROLLBACK");
+                    String unused = connection.apply("ROLLBACK");
                 }
             }
             attempt.ended = !unit.inBlock || sql.equals("COMMIT") || !attempt.failure.isEmpty();
@@ -113,6 +111,10 @@ final class MigrationWorkload {
             programs.add(new Program(
                     isolation(), repeat(2).mapToObj(i -> writes(owner)).toList()));
         }
+    }
+
+    private static String columns(int value) {
+        return "(id int, a text, b text, n int DEFAULT " + value + ", CONSTRAINT k" + value + " PRIMARY KEY (id))";
     }
 
     private IntStream repeat(int atMost) {
@@ -179,7 +181,7 @@ final class MigrationWorkload {
         int value = ++lastValue;
         List<String> statements = List.of(script.replace("$x", table)
                 .replace("$y", table.equals("t") ? "u" : "t")
-                .replace("$columns", COLUMNS.formatted(value))
+                .replace("$columns", columns(value))
                 .replace("$value", Integer.toString(value))
                 .split("; "));
         // For the same reason, only READ COMMITTED writers can use a new table before it is filled.

@@ -56,7 +56,7 @@ final class PostgresConnections implements AutoCloseable {
             if (!lastTurns
                     .getOrDefault(name, CompletableFuture.completedFuture(""))
                     .isDone()) {
-                query.append((" AND EXISTS (SELECT FROM unnest(pg_blocking_pids(%d)) AS blocker"
+                query.append((" AND EXISTS (SELECT FROM unnest(pg_blocking_pids(%s)) AS blocker"
                                 + " WHERE %<d <> ALL (pg_blocking_pids(blocker)))")
                         .formatted(((PGConnection) connection).getBackendPID()));
             }
