@@ -57,7 +57,7 @@ final class PostgresConnections implements AutoCloseable {
                     .getOrDefault(name, CompletableFuture.completedFuture(""))
                     .isDone()) {
                 query.append((" AND EXISTS (SELECT FROM unnest(pg_blocking_pids(%s)) AS blocker"
-                                + " WHERE %<d <> ALL (pg_blocking_pids(blocker)))")
+                                + " WHERE %<s <> ALL (pg_blocking_pids(blocker)))")
                         .formatted(((PGConnection) connection).getBackendPID()));
             }
         });

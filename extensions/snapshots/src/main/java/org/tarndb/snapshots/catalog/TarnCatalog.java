@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.catalog;
 
-import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.util.Arrays;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.iceberg.BaseMetastoreCatalog;
@@ -259,13 +259,17 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
 
     @Override
     public void close() throws IOException {
+        ExternalManifestStore opened;
         lock.lock();
-        try (FileIO files = io;
-                ExternalManifestStore rows = remoteRows) {
+        try {
+            opened = remoteRows;
             remoteRows = null;
-            super.close();
         } finally {
             lock.unlock();
+        }
+        try (FileIO files = io;
+                ExternalManifestStore rows = opened) {
+            super.close();
         }
     }
 
