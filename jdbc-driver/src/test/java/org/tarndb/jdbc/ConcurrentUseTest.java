@@ -215,22 +215,15 @@ class ConcurrentUseTest {
 
     @Test
     void onlineBuildSurvivesConnectionClose() throws Exception {
+        holder.setAutoCommit(true);
+        run(holder, "INSERT INTO t SELECT g, g FROM generate_series(3, 5000) g");
         Statement statement = waiter.createStatement();
-        Future<Integer> work = executor.submit(() -> statement.executeUpdate("CREATE INDEX i ON t (v) ONLINE"));
+        Future<Integer> work = executor.submit(
+                () -> statement.executeUpdate("CREATE INDEX i ON t (v) WITH (max_rows_per_second = 1) ONLINE"));
         Sql.await(() -> work.isDone() || !column(holder, BUILDS).isEmpty());
-        waiter.close();
-        try {
-            work.get();
-        } catch (ExecutionException e) {
-            assertEquals(
-                    "08003", assertInstanceOf(SQLException.class, e.getCause()).getSQLState());
-        }
-        holder.commit();
-        while (!column(holder, BUILDS).equals(List.of("DONE"))) {
-            assertFalse(column(holder, BUILDS).contains("CANCELED"));
-            holder.commit();
-            Thread.onSpinWait();
-        }
+        assertEquals("08007", failsAfter(work, waiter).getSQLState());
+        run(holder, "ALTER INDEX i SET (max_rows_per_second = DEFAULT)");
+        Sql.await(() -> column(holder, BUILDS).equals(List.of("DONE")));
     }
 
     /**
