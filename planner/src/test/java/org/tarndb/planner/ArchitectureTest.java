@@ -19,12 +19,13 @@ class ArchitectureTest extends ArchitectureSuite {
             "security",
             "command..",
             "constraint",
-            "calcite",
-            "analyzer..",
+            "analyzer.query",
+            "analyzer.dml",
+            "analyzer.simple",
+            "analyzer",
             "optimizer..",
             "system",
-            "calcite.operator",
-            "calcite.schema",
+            "algebra",
             "exec..",
             "expr",
             "function..",
@@ -55,10 +56,10 @@ class ArchitectureTest extends ArchitectureSuite {
     }
 
     @Test
-    void onlyCalciteBridgeAndOptimizerUseCalcite() {
+    void onlyQueryAnalyzerAndOptimizerUseCalcite() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT + "calcite..", ROOT + "optimizer..")
+                .resideOutsideOfPackages(ROOT + "analyzer.query", ROOT + "algebra", ROOT + "optimizer..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.apache.calcite..")
@@ -70,7 +71,7 @@ class ArchitectureTest extends ArchitectureSuite {
     void simpleStatementsDoNotReachCalcite() {
         noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + "analyzer..", ROOT + "exec..")
+                .resideInAnyPackage(ROOT + "analyzer", ROOT + "analyzer.dml", ROOT + "analyzer.simple", ROOT + "exec..")
                 .should()
                 .transitivelyDependOnClassesThat()
                 .resideInAPackage("org.apache.calcite..")

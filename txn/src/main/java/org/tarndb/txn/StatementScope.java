@@ -2,9 +2,9 @@ package org.tarndb.txn;
 
 import java.util.Optional;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -59,7 +59,7 @@ public final class StatementScope {
 
     private static boolean isFoundIn(Catalog catalog, TableDef table, SearchPath path) {
         return path.lookupOrder(catalog).stream()
-                .map(schema -> new TableName(schema, table.name().name()))
+                .map(schema -> new ObjectName(schema, table.name().name()))
                 .filter(name -> catalog.object(name) != null)
                 .findFirst()
                 .equals(Optional.of(table.name()));

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -264,7 +264,7 @@ class AlterTableTest {
         db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
         db.load(1, 10, 2, 20, 3, 30, 4, 40, 5, 50, 6, 60);
         IndexBuild build = db.startBuild("I", true);
-        ManualBuild steps = new ManualBuild(db, new TableName("public", "I"), BuildOptions.DEFAULT.withStepRows(2));
+        ManualBuild steps = new ManualBuild(db, new ObjectName("public", "I"), BuildOptions.DEFAULT.withStepRows(2));
         for (int i = 0; i < stepsBefore; i++) {
             steps.step();
             db.scheduler.runUntilIdle();

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
@@ -39,7 +39,7 @@ import org.tarndb.txn.view.TableView;
  * {@link #runBuild} or {@link #finish} releases the thread.
  */
 final class BuildFixture implements AutoCloseable {
-    static final TableName INDEX = new TableName("public", "I");
+    static final ObjectName INDEX = new ObjectName("public", "I");
     private static final int MAX_SNAPSHOTS = 16;
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 

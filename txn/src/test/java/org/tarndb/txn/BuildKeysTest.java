@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
@@ -128,7 +128,7 @@ class BuildKeysTest {
 
     @Test
     void buildsIndexOnTableWithoutPrimaryKey() {
-        TableName name = new TableName("public", "U");
+        ObjectName name = new ObjectName("public", "U");
         Transaction ddl = db.begin();
         TableDef table = ddl.execute(
                 "CREATE TABLE",

@@ -25,9 +25,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.env.Entropy;
@@ -69,8 +69,8 @@ class BuildMixedWorkloadTest {
     private static final int EVENTS = 110;
     private static final int WRITERS = 3;
     private static final int IDS = 6;
-    private static final TableName PARENT = new TableName("public", "PARENT");
-    private static final TableName CHILD = new TableName("public", "CHILD");
+    private static final ObjectName PARENT = new ObjectName("public", "PARENT");
+    private static final ObjectName CHILD = new ObjectName("public", "CHILD");
     private static final ReferentialAction[] ACTIONS = {
         ReferentialAction.NO_ACTION,
         ReferentialAction.CASCADE,
@@ -110,7 +110,7 @@ class BuildMixedWorkloadTest {
     }
 
     /** Returns the table's rows as maps from column name to value. */
-    private static List<Map<String, Object>> rows(DatabaseVersion version, TableName name) {
+    private static List<Map<String, Object>> rows(DatabaseVersion version, ObjectName name) {
         List<Map<String, Object>> rows = new ArrayList<>();
         TableDef table = version.catalog().table(name);
         TableVersion trees = table == null ? null : version.table(table.id());
@@ -128,14 +128,14 @@ class BuildMixedWorkloadTest {
         return rows;
     }
 
-    private static Set<Object> values(DatabaseVersion version, TableName name, String column) {
+    private static Set<Object> values(DatabaseVersion version, ObjectName name, String column) {
         Set<Object> values = new HashSet<>();
         rows(version, name).forEach(row -> values.add(Objects.requireNonNull(row.get(column))));
         values.remove("NULL");
         return values;
     }
 
-    private static boolean hasDuplicate(DatabaseVersion version, TableName name) {
+    private static boolean hasDuplicate(DatabaseVersion version, ObjectName name) {
         long nonNullCount = rows(version, name).stream()
                 .filter(row -> !"NULL".equals(row.get("X")))
                 .count();
@@ -337,7 +337,7 @@ class BuildMixedWorkloadTest {
         }
 
         /** Inserts a row with the given leading values and nulls in any added columns. */
-        private static void insert(StatementScope statement, TableName name, @Nullable Object... values) {
+        private static void insert(StatementScope statement, ObjectName name, @Nullable Object... values) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null) {
                 @Nullable Object[] row = Arrays.copyOf(values, table.columns().size());
@@ -346,7 +346,7 @@ class BuildMixedWorkloadTest {
         }
 
         private static void update(
-                StatementScope statement, TableName name, long id, int column, @Nullable Object value) {
+                StatementScope statement, ObjectName name, long id, int column, @Nullable Object value) {
             TableDef table = statement.view().catalog().table(name);
             byte[] key = table == null ? new byte[0] : table.keyCodec().encode(id);
             byte[] old = table == null ? null : statement.view().table(table).get(key);
@@ -358,7 +358,7 @@ class BuildMixedWorkloadTest {
             }
         }
 
-        private static void delete(StatementScope statement, TableName name, long id) {
+        private static void delete(StatementScope statement, ObjectName name, long id) {
             TableDef table = statement.view().catalog().table(name);
             byte[] key = table == null ? new byte[0] : table.keyCodec().encode(id);
             byte[] old = table == null ? null : statement.view().table(table).get(key);
@@ -368,7 +368,7 @@ class BuildMixedWorkloadTest {
         }
 
         private static void addColumn(
-                StatementScope statement, TableName name, String column, @Nullable Long missingValue) {
+                StatementScope statement, ObjectName name, String column, @Nullable Long missingValue) {
             TableDef table = statement.view().catalog().table(name);
             if (table != null && table.columns().size() < 6) {
                 statement.schema().alterTable(table, new TableAlteration.AddColumn(column(column, true), missingValue));
@@ -376,7 +376,7 @@ class BuildMixedWorkloadTest {
         }
 
         /** Drops the first added column, if any. Added columns are never indexed. */
-        private static void dropColumn(StatementScope statement, TableName name) {
+        private static void dropColumn(StatementScope statement, ObjectName name) {
             TableDef table = statement.view().catalog().table(name);
             int first = name.equals(CHILD) ? 3 : 2;
             if (table != null && table.columns().size() > first) {
@@ -396,8 +396,8 @@ class BuildMixedWorkloadTest {
 
         /** A build that receives random events. */
         private final class Build {
-            private final TableName name;
-            private final TableName table;
+            private final ObjectName name;
+            private final ObjectName table;
             private final boolean unique = random.nextInt(3) == 0;
             private final boolean limited = random.nextBoolean();
             private final Call<IndexBuild> start;
@@ -405,7 +405,7 @@ class BuildMixedWorkloadTest {
             private boolean duplicateSeen;
 
             Build(String name) {
-                this.name = new TableName("public", name);
+                this.name = new ObjectName("public", name);
                 boolean hasChild = db.database.confirmedVersion().catalog().table(CHILD) != null;
                 table = hasChild && random.nextInt(3) > 0 ? CHILD : PARENT;
                 TableDef tableDef = Objects.requireNonNull(
@@ -545,7 +545,7 @@ class BuildMixedWorkloadTest {
                     long other,
                     @Nullable Long x,
                     @Nullable Build build) {
-                TableName target = id % 2 == 0 ? PARENT : CHILD;
+                ObjectName target = id % 2 == 0 ? PARENT : CHILD;
                 switch (choice) {
                     case 7 -> addColumn(statement, target, nextColumnName(), x);
                     case 8 -> dropColumn(statement, target);

@@ -19,8 +19,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -33,7 +33,7 @@ import org.tarndb.txn.indexbuild.BuildOptions;
 /** Tests altering a column that an index expression uses, concurrently with builds and prepared commits. */
 @OnBothEngines
 class ComputedIndexAlterationsTest {
-    private static final TableName INDEX = new TableName("public", "I");
+    private static final ObjectName INDEX = new ObjectName("public", "I");
 
     private final TestDatabase db = new TestDatabase(3, BuildOptions.DEFAULT.withStepRows(2));
 

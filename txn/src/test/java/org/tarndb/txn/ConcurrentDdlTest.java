@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -40,13 +40,13 @@ class ConcurrentDdlTest {
         db.close();
     }
 
-    private static TableName name(String name) {
-        return new TableName("public", name);
+    private static ObjectName name(String name) {
+        return new ObjectName("public", name);
     }
 
     private static TableSpec table(String schema, String name) {
         return new TableSpec(
-                new TableName(schema, name),
+                new ObjectName(schema, name),
                 List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
                 List.of(),
                 name + "_PKEY",

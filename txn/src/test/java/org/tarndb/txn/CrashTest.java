@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -69,7 +69,7 @@ class CrashTest {
             db -> write(
                     db,
                     transaction -> transaction.execute("DROP", Cancellation.never(), statement -> {
-                        TableDef table = db.database.confirmed().catalog().table(new TableName("public", "U"));
+                        TableDef table = db.database.confirmed().catalog().table(new ObjectName("public", "U"));
                         if (table != null) {
                             statement.schema().dropTable(table);
                         }
@@ -82,8 +82,8 @@ class CrashTest {
                 transaction.execute("DDL", Cancellation.never(), statement -> {
                     statement.schema().createSchema("S");
                     statement.schema().setProperty(DatabaseProperty.RETENTION, "1 hour");
-                    if (statement.view().catalog().index(new TableName("public", "K")) != null) {
-                        statement.schema().dropIndex(new TableName("public", "K"));
+                    if (statement.view().catalog().index(new ObjectName("public", "K")) != null) {
+                        statement.schema().dropIndex(new ObjectName("public", "K"));
                     }
                     return 0;
                 });
@@ -108,7 +108,7 @@ class CrashTest {
                 statement -> statement
                         .schema()
                         .createTable(new TableSpec(
-                                new TableName("public", name),
+                                new ObjectName("public", name),
                                 List.of(new ColumnDef("X", SqlType.INTEGER, false, null)),
                                 List.of(),
                                 name + "_PKEY",

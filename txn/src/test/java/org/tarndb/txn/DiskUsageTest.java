@@ -8,9 +8,9 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
@@ -45,7 +45,7 @@ class DiskUsageTest {
                 statement -> statement
                         .schema()
                         .createTable(new TableSpec(
-                                new TableName("public", "T"),
+                                new ObjectName("public", "T"),
                                 List.of(
                                         new ColumnDef("A", SqlType.INTEGER, false, null),
                                         new ColumnDef("B", SqlType.varbinary(ROW_BYTES), true, null)),

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -39,8 +39,8 @@ import org.tarndb.txn.view.VersionReadView;
  * cases.
  */
 final class ForeignKeyFixture implements AutoCloseable {
-    static final TableName PARENT = new TableName("public", "PARENT");
-    static final TableName CHILD = new TableName("public", "CHILD");
+    static final ObjectName PARENT = new ObjectName("public", "PARENT");
+    static final ObjectName CHILD = new ObjectName("public", "CHILD");
 
     /**
      * The options of the foreign key.
@@ -134,7 +134,7 @@ final class ForeignKeyFixture implements AutoCloseable {
                 .with(List.of(), withKey ? List.of(foreignKey()) : List.of());
     }
 
-    TableDef table(TableName name) {
+    TableDef table(ObjectName name) {
         TableDef table = db.database.pipeline().tip().catalog().table(name);
         assertNotNull(table);
         return table;

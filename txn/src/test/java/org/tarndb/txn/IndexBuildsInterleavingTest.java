@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.env.Env;
@@ -31,8 +31,8 @@ import org.tarndb.txn.isolation.IsolationLevel;
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class IndexBuildsInterleavingTest {
-    private static final TableName T = TestDatabase.T;
-    private static final TableName I = new TableName("public", "I");
+    private static final ObjectName T = TestDatabase.T;
+    private static final ObjectName I = new ObjectName("public", "I");
 
     /** An in-memory database with three rows. */
     private static final class Fixture implements AutoCloseable {

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -25,7 +25,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 
 class MemoryLimitTest {
     private static final int LIMIT = 1 << 20;
-    private static final TableName T = new TableName("public", "T");
+    private static final ObjectName T = new ObjectName("public", "T");
     private static final String KILOBYTE = "x".repeat(1024);
 
     private final Database database = Database.openInMemory(
@@ -186,7 +186,7 @@ class MemoryLimitTest {
                 "CREATE INDEX",
                 Cancellation.never(),
                 statement -> statement.schema().createIndex(table, TestDatabase.indexOnB("I", false))));
-        assertEquals(null, index.view().catalog().index(new TableName("public", "I")));
+        assertEquals(null, index.view().catalog().index(new ObjectName("public", "I")));
         index.rollback();
     }
 

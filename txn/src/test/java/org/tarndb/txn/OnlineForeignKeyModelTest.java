@@ -16,9 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
@@ -196,7 +196,7 @@ class OnlineForeignKeyModelTest {
             return missing;
         }
 
-        private Set<Long> values(DatabaseVersion version, TableName name, int column) {
+        private Set<Long> values(DatabaseVersion version, ObjectName name, int column) {
             TableDef table = version.catalog().table(name);
             TableVersion rows = table == null ? null : version.table(table.id());
             Set<Long> values = new HashSet<>();

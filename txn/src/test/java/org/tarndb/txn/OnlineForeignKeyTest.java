@@ -17,9 +17,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -93,7 +93,7 @@ class OnlineForeignKeyTest {
                     1, fixture.tables.table(ForeignKeyFixture.CHILD).indexes().size());
             fixture.finish(BuildPhase.DONE);
             fixture.commit(transaction -> transaction.execute("DROP INDEX I", Cancellation.never(), statement -> {
-                statement.schema().dropIndex(new TableName("public", "I"));
+                statement.schema().dropIndex(new ObjectName("public", "I"));
                 return 0;
             }));
             assertTrue(fixture.tables

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -51,8 +51,8 @@ class PublicationsTest {
         db.close();
     }
 
-    private static TableName name(String name) {
-        return new TableName("public", name);
+    private static ObjectName name(String name) {
+        return new ObjectName("public", name);
     }
 
     private static TableDef table(StatementScope scope, String name) {

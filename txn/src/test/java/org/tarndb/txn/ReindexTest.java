@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -42,7 +42,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
 /** Tests that {@code REINDEX} repairs a corrupt index despite concurrent writes, DDL and failures. */
 @OnBothEngines
 class ReindexTest {
-    private static final TableName INDEX = new TableName("public", "I");
+    private static final ObjectName INDEX = new ObjectName("public", "I");
     private static final BuildOptions ONE_ROW_STEPS = BuildOptions.DEFAULT.withStepRows(1);
 
     private TestDatabase db = new TestDatabase(1, ONE_ROW_STEPS);
@@ -276,7 +276,7 @@ class ReindexTest {
             return 0;
         }));
         assertNull(db.database.builds().find(INDEX));
-        assertEquals(build, db.database.builds().find(new TableName("public", "J")));
+        assertEquals(build, db.database.builds().find(new ObjectName("public", "J")));
         finish(build, BuildPhase.DONE);
         assertEquals(Set.of("(10, 1)", "(20, 2)"), db.entries("J"));
         db.close();

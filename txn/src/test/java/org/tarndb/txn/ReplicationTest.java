@@ -19,11 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -48,7 +48,7 @@ import org.tarndb.txn.status.TransactionStatus;
 
 /** Tests each rule of docs/internals/replication.md on a simulated log. */
 class ReplicationTest {
-    private static final TableName BLOBS = new TableName("public", "blobs");
+    private static final ObjectName BLOBS = new ObjectName("public", "blobs");
     private static final int MEGABYTE = 1 << 20;
 
     private final SimulatedCluster cluster = new SimulatedCluster(BuildOptions.DEFAULT);
@@ -69,7 +69,7 @@ class ReplicationTest {
         createBlobs(cluster, BLOBS);
     }
 
-    private static void createBlobs(SimulatedCluster cluster, TableName name) {
+    private static void createBlobs(SimulatedCluster cluster, ObjectName name) {
         TableSpec spec = new TableSpec(
                 name, List.of(new ColumnDef("v", SqlType.TEXT, true, null)), List.of(), "blobs_pkey", List.of());
         cluster.write((db, transaction) -> transaction.execute(
@@ -363,7 +363,7 @@ class ReplicationTest {
         Changes changes = Changes.NONE;
         for (long id : new long[] {100, 101}) {
             changes = changes.with(new CatalogChange.PutObject(
-                            new SequenceDef(id, new TableName("public", "s" + id), options, null, id, 1)))
+                            new SequenceDef(id, new ObjectName("public", "s" + id), options, null, id, 1)))
                     .with(new CatalogChange.SetSequencePosition(id, position));
         }
         // The transaction that creates this sequence has not committed yet.
@@ -456,7 +456,7 @@ class ReplicationTest {
                 new SimulatedCluster(DatabaseOptions.defaults().withStorage(storage), BuildOptions.DEFAULT)) {
             Node leader = small.leader();
             for (int i = 0; i < 10; i++) {
-                TableName name = new TableName("public", "blobs" + i);
+                ObjectName name = new ObjectName("public", "blobs" + i);
                 createBlobs(small, name);
                 insertBlobs(
                         leader,

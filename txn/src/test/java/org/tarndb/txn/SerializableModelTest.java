@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -199,7 +199,7 @@ class SerializableModelTest {
     }
 
     private IndexDef index() {
-        return Objects.requireNonNull(database.confirmed().catalog().index(new TableName("public", "I")));
+        return Objects.requireNonNull(database.confirmed().catalog().index(new ObjectName("public", "I")));
     }
 
     private byte[] encode(Row row) {

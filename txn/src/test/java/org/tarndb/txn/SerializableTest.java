@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -36,7 +36,7 @@ class SerializableTest {
     /** A row count above the thresholds for row-by-row validation and for applying changes under the commit latch. */
     private static final int MANY = 1000;
 
-    private static final TableName INDEX = new TableName("public", "I");
+    private static final ObjectName INDEX = new ObjectName("public", "I");
 
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -380,7 +380,7 @@ class SerializableTest {
 
     /** Creates table U with the same columns as T. */
     private TableDef createOther() {
-        TableName name = new TableName("public", "U");
+        ObjectName name = new ObjectName("public", "U");
         execute(scope ->
                 scope.schema().createTable(new TableSpec(name, db.table().columns(), List.of(0), "U_PKEY", List.of())));
         TableDef other = db.database.confirmed().catalog().table(name);

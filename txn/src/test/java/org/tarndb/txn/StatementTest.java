@@ -13,8 +13,8 @@ import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -29,7 +29,7 @@ import org.tarndb.txn.view.RowCursor;
 /** Tests statement atomicity, end-of-statement uniqueness checks, savepoints and transactional DDL. */
 @OnBothEngines
 class StatementTest {
-    private static final TableName U = new TableName("public", "U");
+    private static final ObjectName U = new ObjectName("public", "U");
 
     private final TestDatabase db = new TestDatabase(1, BuildOptions.DEFAULT);
 
@@ -226,7 +226,7 @@ class StatementTest {
 
     // DDL
 
-    private static TableDef createTable(Transaction transaction, TableName name, List<Integer> primaryKey) {
+    private static TableDef createTable(Transaction transaction, ObjectName name, List<Integer> primaryKey) {
         return run(
                 transaction,
                 statement -> statement
@@ -288,7 +288,7 @@ class StatementTest {
         Transaction t1 = db.begin();
         Transaction t2 = db.begin();
         createTable(t1, U, List.of(0));
-        createTable(t2, new TableName("public", "V"), List.of(0));
+        createTable(t2, new ObjectName("public", "V"), List.of(0));
         Call<?> same = db.scheduler.actor("T3").submit(() -> {
             Transaction t3 = db.begin();
             try {

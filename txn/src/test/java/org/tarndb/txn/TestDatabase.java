@@ -17,8 +17,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.env.Clock;
@@ -50,7 +50,7 @@ import org.tarndb.txn.replica.ReplicatedLog;
  */
 public final class TestDatabase implements AutoCloseable {
     public static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
-    public static final TableName T = new TableName("public", "T");
+    public static final ObjectName T = new ObjectName("public", "T");
     private static final ColumnDef INTEGER_B = new ColumnDef("B", SqlType.INTEGER, true, null);
 
     public final DeterministicScheduler scheduler;
@@ -322,7 +322,7 @@ public final class TestDatabase implements AutoCloseable {
     /** Returns the confirmed entries of an index, each formatted as "(b, a)". */
     public Set<String> entries(String indexName) {
         DatabaseVersion version = database.confirmedVersion();
-        IndexDef index = version.catalog().index(new TableName("public", indexName));
+        IndexDef index = version.catalog().index(new ObjectName("public", indexName));
         assertTrue(index != null, "index " + indexName + " exists");
         TableDef table = version.catalog().table(index.tableId());
         TableVersion tableVersion = version.table(index.tableId());
@@ -340,7 +340,7 @@ public final class TestDatabase implements AutoCloseable {
     }
 
     public boolean indexExists(String indexName) {
-        return database.confirmedVersion().catalog().index(new TableName("public", indexName)) != null;
+        return database.confirmedVersion().catalog().index(new ObjectName("public", indexName)) != null;
     }
 
     /** Checks CSN order, index contents and constraints in the confirmed version and in every prepared version. */

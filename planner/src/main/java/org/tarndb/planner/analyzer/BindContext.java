@@ -15,9 +15,9 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Volatility;
-import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -203,7 +203,7 @@ public final class BindContext {
 
     /** Chooses the overload of a function or operator. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(String name, List<Expr> arguments, List<String> argumentNames) {
-        ResolvedCall call = FunctionRegistry.resolve(name, Exprs.types(arguments), argumentNames);
+        ResolvedCall call = BuiltinFunctions.REGISTRY.resolve(name, Exprs.types(arguments), argumentNames);
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
                 Coercer.requireSameFields(

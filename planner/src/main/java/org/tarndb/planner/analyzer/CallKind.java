@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -37,14 +37,14 @@ public enum CallKind {
         if (name.equals("grouping")) {
             return GROUPING;
         }
-        if (call.withinGroup().isEmpty() && FunctionRegistry.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
+        if (call.withinGroup().isEmpty() && BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.WINDOW)) {
             throw errorAt(call, ErrorCode.WRONG_OBJECT_TYPE, "window function " + name + " requires an OVER clause");
         }
-        if (FunctionRegistry.hasKind(name, FunctionDefinition.Kind.AGGREGATE)
-                || FunctionRegistry.hasKind(name, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)) {
+        if (BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.AGGREGATE)
+                || BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)) {
             return AGGREGATE;
         }
-        return FunctionRegistry.hasKind(name, FunctionDefinition.Kind.SET_RETURNING) ? SET_RETURNING : null;
+        return BuiltinFunctions.REGISTRY.hasKind(name, FunctionDefinition.Kind.SET_RETURNING) ? SET_RETURNING : null;
     }
 
     /** Throws WRONG_OBJECT_TYPE if a call of a function that is not an aggregate uses the syntax of one. */

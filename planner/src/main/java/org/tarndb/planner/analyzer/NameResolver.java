@@ -14,11 +14,11 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -45,37 +45,37 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     }
 
     /** Returns the schema-qualified SQL text of a name. */
-    public static String print(TableName name) {
+    public static String print(ObjectName name) {
         return Identifiers.quote(name.schema()) + "." + Identifiers.quote(name.name());
     }
     /** Returns the schema-qualified name of a table, view, sequence or type, whether or not the object exists. */
-    public TableName resolve(QualifiedName name) {
+    public ObjectName resolve(QualifiedName name) {
         return resolve(name, candidate -> catalog.object(candidate) != null);
     }
 
     /** Returns the schema-qualified name of an index or constraint, whether or not it exists. */
-    public TableName resolveIndex(QualifiedName name) {
+    public ObjectName resolveIndex(QualifiedName name) {
         return resolve(
                 name, candidate -> catalog.index(candidate) != null || catalog.tableOfConstraint(candidate) != null);
     }
 
-    private TableName resolve(QualifiedName name, Predicate<TableName> exists) {
+    private ObjectName resolve(QualifiedName name, Predicate<ObjectName> exists) {
         String last = name.last().text();
         if (!name.isSimple()) {
-            return new TableName(schemaOf(name), last);
+            return new ObjectName(schemaOf(name), last);
         }
         List<String> schemas = path.lookupOrder(catalog);
         for (String schema : schemas) {
-            TableName candidate = new TableName(schema, last);
+            ObjectName candidate = new ObjectName(schema, last);
             if (exists.test(candidate)) {
                 return candidate;
             }
         }
         // System views are not in the catalog.
         if (last.startsWith("pg_")) {
-            return new TableName(Catalog.PG_CATALOG, last);
+            return new ObjectName(Catalog.PG_CATALOG, last);
         }
-        return new TableName(
+        return new ObjectName(
                 schemas.contains(Catalog.INFORMATION_SCHEMA)
                         ? Catalog.INFORMATION_SCHEMA
                         : Objects.requireNonNullElse(path.currentSchema(catalog), Catalog.PG_CATALOG),
@@ -99,13 +99,13 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     }
 
     /** Returns the name for a new object. Throws UNDEFINED_SCHEMA if there is no schema to create it in. */
-    public TableName nameForCreate(QualifiedName name) {
+    public ObjectName nameForCreate(QualifiedName name) {
         String schema = name.isSimple() ? path.currentSchema(catalog) : schemaOf(name);
         if (schema == null) {
             throw errorAt(name, ErrorCode.UNDEFINED_SCHEMA, "no schema has been selected to create in");
         }
         requireSchema(schema);
-        return new TableName(schema, name.last().text());
+        return new ObjectName(schema, name.last().text());
     }
 
     public @Nullable SchemaObject find(QualifiedName name) {
@@ -178,7 +178,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
     public TarnException undefined(QualifiedName name, ObjectKind kind) {
-        TableName resolved = resolve(name);
+        ObjectName resolved = resolve(name);
         if (resolved.name().startsWith("pg_")
                 && (name.isSimple() || resolved.schema().equals(Catalog.PG_CATALOG))) {
             return StatementErrors.unsupported("system catalog \"" + name + "\"", name)
@@ -187,7 +187,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         List<String> candidates = catalog.objects().stream()
                 .map(SchemaObject::name)
                 .filter(other -> other.schema().equals(resolved.schema()))
-                .map(TableName::name)
+                .map(ObjectName::name)
                 .toList();
         return errorAt(
                         name,
@@ -198,7 +198,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Creates the error for a name that does not refer to a secondary index. */
     public TarnException undefinedIndex(QualifiedName name) {
-        TableName qualified = resolveIndex(name);
+        ObjectName qualified = resolveIndex(name);
         TableDef table = catalog.tableOfConstraint(qualified);
         if (qualified.schema().equals(Catalog.INFORMATION_SCHEMA) || find(name) != null) {
             return errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + qualified + "\" is not an index");

@@ -17,8 +17,8 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 
 /** The tables, views and columns that a statement names directly. Not thread-safe. */
 public final class References {
@@ -28,16 +28,16 @@ public final class References {
     private final Map<SelectItem, Star> stars = new IdentityHashMap<>(2);
     private final IdentityHashMap<Expression, List<Expression>> expansions = new IdentityHashMap<>(0);
     private final Set<TableDef> groupedByKey = new LinkedHashSet<>();
-    private final Map<TableName, Set<String>> relations = new LinkedHashMap<>();
-    private final Map<NamedTable, TableName> tables = new IdentityHashMap<>(2);
+    private final Map<ObjectName, Set<String>> relations = new LinkedHashMap<>();
+    private final Map<NamedTable, ObjectName> tables = new IdentityHashMap<>(2);
 
     /** Returns the names of the used columns of each table or view. */
-    public Map<TableName, Set<String>> relations() {
+    public Map<ObjectName, Set<String>> relations() {
         return relations;
     }
 
     /** Returns the table or view that each FROM item names, by identity of the item. */
-    public Map<NamedTable, TableName> tables() {
+    public Map<NamedTable, ObjectName> tables() {
         return tables;
     }
 
@@ -126,7 +126,7 @@ public final class References {
                 < relation.columns().size();
     }
 
-    public void add(NamedTable reference, TableName relation) {
+    public void add(NamedTable reference, ObjectName relation) {
         tables.put(reference, relation);
         relations.putIfAbsent(relation, new LinkedHashSet<>());
     }

@@ -1,7 +1,7 @@
 package org.tarndb.planner.api;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -16,10 +16,10 @@ public record ResultColumn(
         String name,
         SqlType type,
         boolean nullable,
-        @Nullable TableName table,
+        @Nullable ObjectName table,
         boolean autoIncrement) {
     /** Creates a column whose values do not come from a sequence. */
-    public ResultColumn(String label, String name, SqlType type, boolean nullable, @Nullable TableName table) {
+    public ResultColumn(String label, String name, SqlType type, boolean nullable, @Nullable ObjectName table) {
         this(label, name, type, nullable, table, false);
     }
     /** Returns a nullable column that does not come from a table. */

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -27,7 +27,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return schemas;
     }
 
-    public static String qualified(TableName name) {
+    public static String qualified(ObjectName name) {
         return quote(name.schema()) + "." + quote(name.name());
     }
 
@@ -43,11 +43,11 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return parts;
     }
 
-    private <T> @Nullable T find(List<String> parts, Function<TableName, @Nullable T> lookup) {
+    private <T> @Nullable T find(List<String> parts, Function<ObjectName, @Nullable T> lookup) {
         int last = parts.size() - 1;
         for (String schema :
                 last == 0 ? lookupOrder(path, objects.catalog()) : List.of(path.expand(parts.get(last - 1)))) {
-            T found = lookup.apply(new TableName(schema, parts.get(last)));
+            T found = lookup.apply(new ObjectName(schema, parts.get(last)));
             if (found != null) {
                 return found;
             }
@@ -72,7 +72,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
     }
 
     /** Returns whether a relation can be named without its schema. */
-    public boolean isVisible(TableName relation) {
+    public boolean isVisible(ObjectName relation) {
         PgRelation found = find(List.of(relation.name()), objects::relation);
         return found != null && found.name().equals(relation);
     }
@@ -81,7 +81,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return type.equals(find(List.of(type.name().name()), objects::type));
     }
 
-    public String printRelation(TableName name) {
+    public String printRelation(ObjectName name) {
         return isVisible(name) ? quote(name.name()) : qualified(name);
     }
 

@@ -22,10 +22,10 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.type.SqlType;
@@ -66,14 +66,14 @@ public final class PgObjects {
     private final Map<String, Long> schemas =
             new TreeMap<>(Map.of(Catalog.PG_CATALOG, PG_CATALOG_OID, Catalog.INFORMATION_SCHEMA, 13000L));
     private final Map<Long, PgRelation> relations = new LinkedHashMap<>();
-    private final Map<TableName, PgRelation> relationsByName = new HashMap<>();
+    private final Map<ObjectName, PgRelation> relationsByName = new HashMap<>();
     private final Map<Long, PgConstraint> constraints = new LinkedHashMap<>();
     private final Map<Long, PgType> types = new LinkedHashMap<>();
-    private final Map<TableName, PgType> typesByName = new HashMap<>();
+    private final Map<ObjectName, PgType> typesByName = new HashMap<>();
     private final Map<List<Long>, Description> descriptions = new LinkedHashMap<>();
     private final Set<Long> hashedOids = new HashSet<>();
 
-    public PgObjects(Catalog catalog, Map<TableName, List<ColumnDef>> systemViews) {
+    public PgObjects(Catalog catalog, Map<ObjectName, List<ColumnDef>> systemViews) {
         this.catalog = catalog;
         catalog.schemas().forEach(this::addSchema);
         systemViews.forEach((name, columns) -> add(new PgRelation(
@@ -85,7 +85,7 @@ public final class PgObjects {
         for (TypeOids.Entry type : TypeOids.entries()) {
             add(new PgType(
                     type.oid(),
-                    new TableName(Catalog.PG_CATALOG, type.name()),
+                    new ObjectName(Catalog.PG_CATALOG, type.name()),
                     type.type(),
                     type.length(),
                     type.arrayOid(),
@@ -267,7 +267,7 @@ public final class PgObjects {
         return relations.get(oid);
     }
 
-    public @Nullable PgRelation relation(TableName name) {
+    public @Nullable PgRelation relation(ObjectName name) {
         return relationsByName.get(name);
     }
 
@@ -287,7 +287,7 @@ public final class PgObjects {
         return types.get(oid);
     }
 
-    public @Nullable PgType type(TableName name) {
+    public @Nullable PgType type(ObjectName name) {
         return typesByName.get(name);
     }
 

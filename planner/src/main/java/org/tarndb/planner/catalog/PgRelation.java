@@ -17,10 +17,10 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.TypeOids;
 
 /**
@@ -31,7 +31,7 @@ import org.tarndb.storage.type.TypeOids;
  */
 public record PgRelation(
         long oid,
-        TableName name,
+        ObjectName name,
         List<ColumnDef> columns,
         @Nullable SchemaObject object,
         @Nullable IndexDef index) {
@@ -76,7 +76,7 @@ public record PgRelation(
         }
         return new PgRelation(
                 indexOid(table.id(), index.id()),
-                new TableName(table.name().schema(), index.name()),
+                new ObjectName(table.name().schema(), index.name()),
                 columns,
                 table,
                 index);

@@ -1,7 +1,7 @@
 package org.tarndb.planner.catalog;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -14,13 +14,13 @@ import org.tarndb.storage.type.TypeKind;
  */
 public record PgType(
         long oid,
-        TableName name,
+        ObjectName name,
         SqlType type,
         int length,
         long arrayOid,
         @Nullable PgType element) {
     PgType array() {
-        return new PgType(arrayOid, new TableName(name.schema(), "_" + name.name()), SqlType.array(type), -1, 0, this);
+        return new PgType(arrayOid, new ObjectName(name.schema(), "_" + name.name()), SqlType.array(type), -1, 0, this);
     }
 
     /** Returns the enum that this type or its element is, or null for a built-in type. */

@@ -38,8 +38,8 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.ErrorCode;
@@ -220,7 +220,7 @@ public final class CommandPlanner {
         }
         List<ForeignKeyDef> keys = new ArrayList<>();
         for (QualifiedName name : node.names()) {
-            TableName resolved = names.resolveIndex(name);
+            ObjectName resolved = names.resolveIndex(name);
             List<TableDef> tables = names.catalog().tables().stream()
                     .filter(table ->
                             table.name().schema().equals(resolved.schema()) && table.hasConstraint(resolved.name()))
@@ -233,7 +233,7 @@ public final class CommandPlanner {
         return keys;
     }
 
-    private static ForeignKeyDef requireDeferrable(TableName name, QualifiedName nameNode, TableDef table) {
+    private static ForeignKeyDef requireDeferrable(ObjectName name, QualifiedName nameNode, TableDef table) {
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (key.name().equals(name.name()) && key.deferrable()) {
                 return key;

@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.type.SqlType;
 
 /** A function or operator applied to arguments. */
@@ -51,7 +51,7 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
     /** Creates a call to the function or operator that {@link FunctionRegistry#resolve} chooses. */
     public static Call of(String name, Expr... arguments) {
         return of(
-                FunctionRegistry.resolve(
+                BuiltinFunctions.REGISTRY.resolve(
                         name, Stream.of(arguments).map(Expr::type).toList()),
                 List.of(arguments));
     }

@@ -19,7 +19,7 @@ public final class ArithmeticErrors {
                 ErrorCode.NUMERIC_OUT_OF_RANGE, "result of " + operation + " is out of range for type " + type);
     }
 
-    static void checkLogarithm(double sign) {
+    public static void checkLogarithm(double sign) {
         if (sign <= 0) {
             throw new TarnException(
                     ErrorCode.INVALID_ARGUMENT_FOR_FUNCTION,
@@ -27,14 +27,14 @@ public final class ArithmeticErrors {
         }
     }
 
-    static void checkSquareRoot(double sign) {
+    public static void checkSquareRoot(double sign) {
         if (sign < 0) {
             throw new TarnException(
                     ErrorCode.INVALID_ARGUMENT_FOR_POWER, "cannot take square root of a negative number");
         }
     }
 
-    static void checkPower(double baseSign, double exponentSign, boolean integralExponent) {
+    public static void checkPower(double baseSign, double exponentSign, boolean integralExponent) {
         if (baseSign == 0 && exponentSign < 0) {
             throw new TarnException(
                     ErrorCode.INVALID_ARGUMENT_FOR_POWER, "zero raised to a negative power is undefined");

@@ -39,7 +39,7 @@ public final class Decimals {
         return a.divide(nonzero(b), chooseScale(groups * GROUP_DIGITS, a, b), RoundingMode.HALF_UP);
     }
 
-    static BigDecimal quotient(BigDecimal a, BigDecimal b) {
+    public static BigDecimal quotient(BigDecimal a, BigDecimal b) {
         return a.divide(nonzero(b), 0, RoundingMode.DOWN);
     }
 
@@ -55,7 +55,7 @@ public final class Decimals {
     }
 
     /** Rounds to a number of decimal places. A negative number rounds to the left of the decimal point. */
-    static BigDecimal round(BigDecimal x, long places, RoundingMode mode) {
+    public static BigDecimal round(BigDecimal x, long places, RoundingMode mode) {
         return places < -weight(x) - 2 && places < 0
                 ? BigDecimal.ZERO
                 : x.setScale((int) Math.min(places, MAX_SCALE), mode);
@@ -66,7 +66,7 @@ public final class Decimals {
     }
 
     /** Returns the smallest scale that represents a value exactly. Unlike stripTrailingZeros, this is not quadratic. */
-    static int minScale(BigDecimal x) {
+    public static int minScale(BigDecimal x) {
         String digits = x.toPlainString();
         int zeros = 0;
         while (zeros < x.scale() && digits.charAt(digits.length() - 1 - zeros) == '0') {
@@ -75,7 +75,7 @@ public final class Decimals {
         return x.scale() - zeros;
     }
 
-    static BigDecimal sqrt(BigDecimal x) {
+    public static BigDecimal sqrt(BigDecimal x) {
         return sqrt(x, chooseScale(groupWeight(x) * GROUP_DIGITS / 2 + 1, x, x));
     }
 
@@ -87,7 +87,7 @@ public final class Decimals {
         return round(new BigDecimal(root, scale + 1), scale);
     }
 
-    static BigDecimal exp(BigDecimal x) {
+    public static BigDecimal exp(BigDecimal x) {
         if (x.doubleValue() >= MAX_EXP_ARGUMENT) {
             throw ArithmeticErrors.overflow("exp", SqlType.NUMERIC);
         }
@@ -100,7 +100,7 @@ public final class Decimals {
         return round(BigDecimalMath.exp(x.round(precision), precision), scale);
     }
 
-    static BigDecimal ln(BigDecimal x) {
+    public static BigDecimal ln(BigDecimal x) {
         int scale = chooseScale(lnWeight(x), x, x);
         return round(ln(x, precision(scale)), scale);
     }
@@ -116,14 +116,14 @@ public final class Decimals {
                 : BigDecimalMath.log(rounded, extended);
     }
 
-    static BigDecimal log(BigDecimal base, BigDecimal x) {
+    public static BigDecimal log(BigDecimal base, BigDecimal x) {
         int weight = lnWeight(x) - lnWeight(base);
         int scale = chooseScale(weight, base, x);
         MathContext precision = precision(weight + scale);
         return ln(x, precision).divide(nonzero(ln(base, precision)), scale, RoundingMode.HALF_UP);
     }
 
-    static BigDecimal power(BigDecimal base, BigDecimal exponent) {
+    public static BigDecimal power(BigDecimal base, BigDecimal exponent) {
         boolean integral = minScale(exponent) == 0;
         ArithmeticErrors.checkPower(base.signum(), exponent.signum(), integral);
         if (base.signum() == 0) {

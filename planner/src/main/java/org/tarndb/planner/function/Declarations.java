@@ -58,7 +58,7 @@ public final class Declarations {
         return add(Kind.WINDOW, signature, description, implementation).acceptsNulls();
     }
 
-    void intrinsic(String signature, String description, Intrinsic intrinsic) {
+    public void intrinsic(String signature, String description, Intrinsic intrinsic) {
         add(Kind.SCALAR, signature, description, intrinsic);
     }
 

@@ -24,35 +24,16 @@ import org.tarndb.storage.type.TypeKind;
  * add values therefore do not pay for linking hundreds of implementations.
  */
 public final class FunctionRegistry {
-    static final List<FunctionLibrary> LIBRARIES = List.of(
-            new CoreOperators(),
-            new AggregateFunctions(),
-            new SystemFunctions(),
-            new ClusterFunctions(),
-            new ConnectionFunctions(),
-            new CatalogFunctions(),
-            new TextFunctions(),
-            new PatternFunctions(),
-            new MathFunctions(),
-            new DateTimeFunctions(),
-            new FormattingFunctions(),
-            new BinaryFunctions(),
-            new ArrayFunctions(),
-            new JsonFunctions(),
-            new EnumFunctions(),
-            new SeriesFunctions(),
-            new ObjectFunctions(),
-            new PrivilegeFunctions(),
-            new AdvisoryLockFunctions());
-
-    private static final List<Index> BUILT_IN =
-            LIBRARIES.stream().map(Index::new).toList();
-    private static final Index APPLICATION = new Index(new ApplicationFunctions());
+    private final List<Index> builtIn;
+    private final Index application = new Index(new ApplicationFunctions());
 
     /** The resolved calls by name and argument types. {@link #isCacheable} bounds their number. */
-    private static final Map<List<Object>, ResolvedCall> RESOLVED = new ConcurrentHashMap<>();
+    private final Map<List<Object>, ResolvedCall> resolved = new ConcurrentHashMap<>();
 
-    private FunctionRegistry() {}
+    /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
+    public FunctionRegistry(List<FunctionLibrary> libraries) {
+        builtIn = libraries.stream().map(Index::new).toList();
+    }
 
     /**
      * Chooses the overload for a call. Application functions are considered only if no built-in function matches.
@@ -61,15 +42,15 @@ public final class FunctionRegistry {
      * @throws TarnException UNDEFINED_FUNCTION, AMBIGUOUS_FUNCTION, or DATATYPE_MISMATCH if a polymorphic type cannot be
      *     determined
      */
-    public static ResolvedCall resolve(String name, List<SqlType> argumentTypes) {
+    public ResolvedCall resolve(String name, List<SqlType> argumentTypes) {
         if (!isCacheable(argumentTypes)) {
             return search(name, argumentTypes);
         }
         List<Object> key = List.of(name, List.copyOf(argumentTypes));
-        ResolvedCall call = RESOLVED.get(key);
+        ResolvedCall call = resolved.get(key);
         if (call == null) {
             call = search(name, argumentTypes);
-            RESOLVED.put(key, call);
+            resolved.put(key, call);
         }
         return call;
     }
@@ -88,23 +69,23 @@ public final class FunctionRegistry {
         return types.size() <= 2;
     }
 
-    private static ResolvedCall search(String name, List<SqlType> argumentTypes) {
+    private ResolvedCall search(String name, List<SqlType> argumentTypes) {
         OverloadResolver resolver = new OverloadResolver(name, argumentTypes);
         List<FunctionDefinition> overloads = new ArrayList<>();
-        for (Index index : BUILT_IN) {
+        for (Index index : builtIn) {
             for (FunctionDefinition overload : index.find(name)) {
                 if (resolver.matchesExactly(overload)) {
                     return resolver.bind(overload);
                 }
                 overloads.add(overload);
             }
-            if (index.library instanceof CoreOperators && !overloads.isEmpty() && resolver.hasTwoNumbers()) {
+            if (index == builtIn.get(0) && !overloads.isEmpty() && resolver.hasTwoNumbers()) {
                 break;
             }
         }
         FunctionDefinition chosen = resolver.choose(overloads);
         if (chosen == null) {
-            chosen = resolver.choose(APPLICATION.find(name));
+            chosen = resolver.choose(application.find(name));
         }
         if (chosen == null) {
             if (!overloads(name).isEmpty()) {
@@ -117,7 +98,7 @@ public final class FunctionRegistry {
     }
 
     /** Chooses the overload for a call whose last arguments have the specified names. */
-    public static ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
+    public ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
         if (argumentNames.isEmpty()) {
             return resolve(name, argumentTypes);
         }
@@ -146,7 +127,7 @@ public final class FunctionRegistry {
     }
 
     /** Returns whether a name has an overload of the specified kind. */
-    public static boolean hasKind(String name, FunctionDefinition.Kind kind) {
+    public boolean hasKind(String name, FunctionDefinition.Kind kind) {
         for (FunctionDefinition overload : firstOverloads(name)) {
             if (overload.kind() == kind) {
                 return true;
@@ -156,19 +137,19 @@ public final class FunctionRegistry {
     }
 
     /** Returns the overloads in the first library that has a name. They include all kinds, so later libraries need not be loaded. */
-    private static List<FunctionDefinition> firstOverloads(String name) {
-        for (Index index : BUILT_IN) {
+    private List<FunctionDefinition> firstOverloads(String name) {
+        for (Index index : builtIn) {
             List<FunctionDefinition> overloads = index.find(name);
             if (!overloads.isEmpty()) {
                 return overloads;
             }
         }
-        return APPLICATION.find(name);
+        return application.find(name);
     }
 
     /** Describes all overloads other than operators. */
-    public static List<FunctionInfo> describe() {
-        return Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
+    public List<FunctionInfo> describe() {
+        return Stream.concat(builtIn.stream(), Stream.of(application))
                 .flatMap(index -> Declarations.of(index.library).stream())
                 .flatMap(declaration -> Signature.parseAll(declaration.signature).stream()
                         .filter(signature -> !Signature.isOperator(signature.name()))
@@ -195,14 +176,14 @@ public final class FunctionRegistry {
                 .toList();
     }
 
-    private static List<FunctionDefinition> overloads(String name) {
+    private List<FunctionDefinition> overloads(String name) {
         List<FunctionDefinition> overloads = new ArrayList<>();
-        BUILT_IN.forEach(index -> overloads.addAll(index.find(name)));
-        return overloads.isEmpty() ? APPLICATION.find(name) : overloads;
+        builtIn.forEach(index -> overloads.addAll(index.find(name)));
+        return overloads.isEmpty() ? application.find(name) : overloads;
     }
 
-    private static @Nullable String spellingHint(String name) {
-        List<String> names = Stream.concat(BUILT_IN.stream(), Stream.of(APPLICATION))
+    private @Nullable String spellingHint(String name) {
+        List<String> names = Stream.concat(builtIn.stream(), Stream.of(application))
                 .flatMap(index -> index.byName().keySet().stream())
                 .map(known -> known.toUpperCase(Locale.ROOT))
                 .sorted()

@@ -1,5 +1,5 @@
 /**
- * The function registry, the coercion rules, and the built-in functions and operators. Applications add functions by
+ * The function registry, overload resolution and the coercion rules. Applications add functions by
  * implementing {@link org.tarndb.planner.function.FunctionLibrary}.
  */
 @NullMarked

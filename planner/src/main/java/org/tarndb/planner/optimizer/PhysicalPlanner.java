@@ -15,7 +15,7 @@ import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
-import org.tarndb.planner.calcite.operator.OperatorRel;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.setop.SetKind;

@@ -3,7 +3,7 @@ package org.tarndb.planner.optimizer;
 import java.util.List;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.core.Sort;
-import org.tarndb.planner.calcite.operator.Rexes;
+import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;

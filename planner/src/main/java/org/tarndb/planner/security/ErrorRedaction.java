@@ -18,10 +18,10 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -84,7 +84,7 @@ public final class ErrorRedaction {
     private static boolean ownsSubject(TarnException error, Authorizer user) {
         TarnException.Subject subject = error.subject();
         SchemaObject table =
-                subject == null ? null : user.catalog().object(new TableName(subject.schema(), subject.table()));
+                subject == null ? null : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
         return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);
     }
 

@@ -78,10 +78,10 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
@@ -179,7 +179,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         if (type != ObjectType.INDEX && names.find(name) != null) {
             return find(name);
         }
-        TableName resolved = names.resolveIndex(name);
+        ObjectName resolved = names.resolveIndex(name);
         requireOwnerOfBuild(resolved);
         IndexDef index = names.catalog().index(resolved);
         return Stream.concat(
@@ -255,12 +255,12 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             // IF NOT EXISTS would wait for a running build and report its error.
             if (node.ifNotExists() && node.name() != null) {
                 requireOwnerOfBuild(
-                        new TableName(table.name().schema(), node.name().last().text()));
+                        new ObjectName(table.name().schema(), node.name().last().text()));
             }
         });
     }
 
-    private void requireOwnerOfBuild(TableName name) {
+    private void requireOwnerOfBuild(ObjectName name) {
         IndexBuild build = database.builds().find(name);
         if (build != null) {
             user.requireOwner(ObjectAddress.table(build.index().tableId()));

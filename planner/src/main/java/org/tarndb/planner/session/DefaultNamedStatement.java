@@ -23,8 +23,8 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -176,7 +176,7 @@ final class DefaultNamedStatement implements NamedStatement {
 
     @Override
     public Origin origin(ResultColumn column) {
-        TableName name = column.table();
+        ObjectName name = column.table();
         SchemaObject table = prepared == null || name == null
                 ? null
                 : prepared.planned().catalog().object(name);

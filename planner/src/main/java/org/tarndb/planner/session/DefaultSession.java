@@ -50,8 +50,8 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
@@ -918,7 +918,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<FunctionInfo> functions() {
-        return FunctionRegistry.describe();
+        return BuiltinFunctions.REGISTRY.describe();
     }
 
     @Override

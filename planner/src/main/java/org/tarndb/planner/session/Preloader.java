@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.planner.calcite.CalciteLoader;
+import org.tarndb.planner.analyzer.query.CalciteLoader;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.env.Env;

@@ -16,9 +16,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.view.ReadView;
 
 /** Factory methods that resolve the IDs and ordinals of catalog entries into {@link TableInfo}. */
@@ -26,7 +26,7 @@ final class TableDescriptions {
     private TableDescriptions() {}
 
     static TableInfo describe(ReadView view, SchemaObject object) {
-        TableName name = object.name();
+        ObjectName name = object.name();
         String type = (name.isTemporary() ? "TEMPORARY " : "") + object.kind();
         String comment = view.catalog().comment(ObjectAddress.of(object));
         List<TableInfo.Column> columns = object.columns().stream()

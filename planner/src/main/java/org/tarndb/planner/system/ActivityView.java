@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
-import org.tarndb.planner.calcite.schema.VirtualTable;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Authorizer;

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.planner.api.TableInfo;
-import org.tarndb.planner.calcite.schema.VirtualTable;
-import org.tarndb.planner.calcite.schema.VirtualTable.Column;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.storage.catalog.AccessControl;
@@ -31,12 +31,12 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.TarnException;
@@ -88,7 +88,7 @@ public final class InformationSchema {
     }
 
     /** Looks up a view of either system schema. The views of {@code pg_catalog} are created on first use. */
-    public @Nullable VirtualTable find(TableName name) {
+    public @Nullable VirtualTable find(ObjectName name) {
         VirtualTable view = tables.get(name.name());
         if (view == null && name.schema().equals(Catalog.PG_CATALOG)) {
             view = PgCatalog.VIEWS.get(name.name());
@@ -100,7 +100,7 @@ public final class InformationSchema {
     public PgObjects describe(Catalog catalog) {
         PgObjects objects = descriptions.getIfPresent(catalog);
         if (objects == null) {
-            Map<TableName, List<ColumnDef>> views = new LinkedHashMap<>();
+            Map<ObjectName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
                     .forEach(view -> views.put(
                             view.qualifiedName(),

@@ -12,8 +12,8 @@ import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.FunctionDefinition;
-import org.tarndb.planner.function.FunctionRegistry;
-import org.tarndb.planner.function.PgFunctions;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
@@ -131,11 +131,11 @@ final class PgTypeViews {
     }
 
     private static char kind(String function) {
-        if (FunctionRegistry.hasKind(function, FunctionDefinition.Kind.WINDOW)) {
+        if (BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.WINDOW)) {
             return 'w';
         }
-        return FunctionRegistry.hasKind(function, FunctionDefinition.Kind.AGGREGATE)
-                        || FunctionRegistry.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
+        return BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.AGGREGATE)
+                        || BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
                 ? 'a'
                 : 'f';
     }

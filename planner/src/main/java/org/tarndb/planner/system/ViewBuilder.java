@@ -7,13 +7,13 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.calcite.schema.VirtualTable;
-import org.tarndb.planner.calcite.schema.VirtualTable.Column;
+import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.algebra.VirtualTable.Column;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 
@@ -29,7 +29,7 @@ final class ViewBuilder<T> {
         }
 
         @Nullable
-        Long schemaOid(TableName name) {
+        Long schemaOid(ObjectName name) {
             return objects.schemas().get(name.schema());
         }
 

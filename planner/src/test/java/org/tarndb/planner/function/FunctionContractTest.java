@@ -21,6 +21,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Declarations.Declaration;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -124,7 +125,7 @@ class FunctionContractTest {
      */
     private static List<Signature> signatures() {
         List<Signature> signatures = new ArrayList<>();
-        for (FunctionLibrary library : FunctionRegistry.LIBRARIES) {
+        for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             for (Declaration declaration : Declarations.of(library)) {
                 if (declaration.kind == FunctionDefinition.Kind.SCALAR
                         && declaration.volatility != Function.Volatility.VOLATILE) {

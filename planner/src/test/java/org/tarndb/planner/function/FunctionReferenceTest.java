@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.function.Declarations.Declaration;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 
 /** Generates the function reference from the registry. Run it with {@code -Drecord=true} to update the page. */
 class FunctionReferenceTest {
@@ -20,7 +21,7 @@ class FunctionReferenceTest {
     void referenceIsCurrent() throws IOException {
         String page = Files.readString(PAGE);
         StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(MARKER))).append(MARKER);
-        for (FunctionLibrary library : FunctionRegistry.LIBRARIES) {
+        for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             expected.append("\n## ").append(library.title()).append("\n\n");
             Declarations.of(library).forEach(declaration -> expected.append(entry(declaration)));
         }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Call;
@@ -102,7 +102,7 @@ class BuildControlTest {
         client.run("ALTER INDEX i CANCEL BUILD");
         scheduler.runUntilIdle();
         assertEquals("[[CANCELED, 1315, 57014]]", view("phase, error_code, sql_state"));
-        assertNull(db.database().confirmed().catalog().index(new TableName("public", "i")));
+        assertNull(db.database().confirmed().catalog().index(new ObjectName("public", "i")));
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.ControlledJournal;
@@ -146,7 +146,7 @@ class BuildStatementEventsTest {
                     altered.failure(TarnException.class).code());
         }
         boolean fails = stage == Stage.WAITING_FOR_DUPLICATE && confirmed;
-        IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
+        IndexDef index = db.database().confirmed().catalog().index(new ObjectName("public", "i"));
         assertEquals(buildContinues && !fails, index != null && index.isActive());
         assertEquals(buildContinues && !fails, index != null, "no incomplete index may remain");
         assertEquals(
@@ -254,7 +254,7 @@ class BuildStatementEventsTest {
                 List.of(), db.database().builds().statuses(), "the build must not start before the ALTER is decided");
         decide(confirmed);
         create.result();
-        IndexDef index = db.database().confirmed().catalog().index(new TableName("public", "i"));
+        IndexDef index = db.database().confirmed().catalog().index(new ObjectName("public", "i"));
         assertNotNull(index);
         assertTrue(index.isActive());
         assertEquals("[[2]]", client.text("SELECT id FROM t WHERE v = 20"));

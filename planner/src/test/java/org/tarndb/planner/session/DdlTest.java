@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -36,7 +36,7 @@ class DdlTest {
         client.run("DROP INDEX IF EXISTS i");
         client.run("DROP TABLE IF EXISTS t, u");
         client.run("DROP SCHEMA IF EXISTS s");
-        assertNull(client.session().catalog().table(new TableName("public", "t")));
+        assertNull(client.session().catalog().table(new ObjectName("public", "t")));
     }
 
     @Test

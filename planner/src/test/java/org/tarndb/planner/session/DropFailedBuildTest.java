@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
@@ -99,7 +99,7 @@ class DropFailedBuildTest {
             journal.setStalled(false);
             scheduler.runUntilIdle();
             drop.result();
-            assertNull(database.confirmed().catalog().index(new TableName("public", "i")));
+            assertNull(database.confirmed().catalog().index(new ObjectName("public", "i")));
             assertEquals(BuildPhase.FAILED, database.builds().statuses().get(0).phase());
             client.fails(ErrorCode.UNDEFINED_OBJECT, "DROP INDEX i");
             scheduler.holdFutureActors(name -> false);

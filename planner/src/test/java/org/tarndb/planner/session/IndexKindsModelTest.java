@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
@@ -127,7 +127,7 @@ class IndexKindsModelTest {
         }
 
         private @Nullable IndexDef index(Kind kind) {
-            return db.database().confirmed().catalog().index(new TableName("public", kind.name));
+            return db.database().confirmed().catalog().index(new ObjectName("public", kind.name));
         }
 
         private boolean hasViolation(Predicate<IndexDef> indexFilter, @Nullable String query, Kind kind) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -37,7 +37,7 @@ class IndexKindsTest {
     }
 
     private IndexShape shape(String index) {
-        IndexDef def = db.database().confirmed().catalog().index(new TableName("public", index));
+        IndexDef def = db.database().confirmed().catalog().index(new ObjectName("public", index));
         assertNotNull(def, index);
         return def.shape();
     }
@@ -197,7 +197,7 @@ class IndexKindsTest {
         for (String mode : List.of("", " ONLINE")) {
             TarnException e = client.fails(code, sql + mode);
             assertNotNull(e.getMessage());
-            assertNull(db.database().confirmed().catalog().index(new TableName("public", "i")));
+            assertNull(db.database().confirmed().catalog().index(new ObjectName("public", "i")));
         }
     }
 

@@ -19,8 +19,8 @@ import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.KeyRangeEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests row count estimates for index ranges, and the choice of access path for empty tables. */
@@ -47,8 +47,8 @@ class KeyEstimateTest {
     }
 
     private double estimate(String index, Sargable bounds) {
-        TableDef table = db.database().confirmed().catalog().table(new TableName("public", "t"));
-        IndexDef def = db.database().confirmed().catalog().index(new TableName("public", index));
+        TableDef table = db.database().confirmed().catalog().table(new ObjectName("public", "t"));
+        IndexDef def = db.database().confirmed().catalog().index(new ObjectName("public", index));
         assertNotNull(table);
         assertNotNull(def);
         return new KeyRangeEstimator(new TableStatistics(client.session().view(), List.of(), TableTerms::ofColumns))

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
@@ -28,7 +28,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 
 /** Tests when CREATE INDEX ... ONLINE waits, and which events end the wait or the build. */
 class OnlineIndexTest {
-    private static final TableName INDEX = new TableName("public", "i");
+    private static final ObjectName INDEX = new ObjectName("public", "i");
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(11);
@@ -235,7 +235,7 @@ class OnlineIndexTest {
         runBuild();
         cancel.result();
         assertPhase(BuildPhase.CANCELED);
-        assertNull(db.database().confirmed().catalog().index(new TableName("public", "j")));
+        assertNull(db.database().confirmed().catalog().index(new ObjectName("public", "j")));
     }
 
     @ParameterizedTest

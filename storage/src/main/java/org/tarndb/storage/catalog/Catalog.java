@@ -32,12 +32,12 @@ public final class Catalog {
     private final SortedSet<String> schemas;
     private final Map<Long, TableDef> tablesById;
     private final Map<Long, SchemaObject> objectsById;
-    private final Map<TableName, SchemaObject> objectsByName;
-    private final Map<TableName, IndexDef> indexesByName;
+    private final Map<ObjectName, SchemaObject> objectsByName;
+    private final Map<ObjectName, IndexDef> indexesByName;
     /** The names of primary keys and of indexes other than those created for foreign keys. */
-    private final Set<TableName> keyNames = new HashSet<>();
+    private final Set<ObjectName> keyNames = new HashSet<>();
 
-    private final Map<TableName, TableDef> tablesByConstraint;
+    private final Map<ObjectName, TableDef> tablesByConstraint;
     /** Incoming foreign keys by ID of the referenced table. */
     private final Map<Long, List<ForeignKeyReference>> references;
 
@@ -87,14 +87,14 @@ public final class Catalog {
         String schema = table.name().schema();
         tablesById.put(table.id(), table);
         if (table.hasPrimaryKey()) {
-            tablesByConstraint.put(new TableName(schema, table.primaryKeyName()), table);
-            keyNames.add(new TableName(schema, table.primaryKeyName()));
+            tablesByConstraint.put(new ObjectName(schema, table.primaryKeyName()), table);
+            keyNames.add(new ObjectName(schema, table.primaryKeyName()));
         }
         for (IndexDef index : table.indexes()) {
             if (index.isReplacement()) {
                 continue;
             }
-            TableName name = new TableName(schema, index.name());
+            ObjectName name = new ObjectName(schema, index.name());
             if (index.isOwnedByForeignKey()) {
                 indexesByName.putIfAbsent(name, index);
             } else {
@@ -102,14 +102,14 @@ public final class Catalog {
                 keyNames.add(name);
             }
             if (index.isUniqueConstraint()) {
-                tablesByConstraint.put(new TableName(schema, index.name()), table);
+                tablesByConstraint.put(new ObjectName(schema, index.name()), table);
             }
         }
         for (CheckDef check : table.checks()) {
-            tablesByConstraint.put(new TableName(schema, check.name()), table);
+            tablesByConstraint.put(new ObjectName(schema, check.name()), table);
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
-            tablesByConstraint.put(new TableName(schema, key.name()), table);
+            tablesByConstraint.put(new ObjectName(schema, key.name()), table);
             references
                     .computeIfAbsent(key.referencedTableId(), id -> new ArrayList<>(2))
                     .add(new ForeignKeyReference(table, key));
@@ -141,7 +141,7 @@ public final class Catalog {
         return tablesById.get(id);
     }
 
-    public @Nullable TableDef table(TableName name) {
+    public @Nullable TableDef table(ObjectName name) {
         return objectsByName.get(name) instanceof TableDef table ? table : null;
     }
 
@@ -159,7 +159,7 @@ public final class Catalog {
         return objectsById.get(id);
     }
 
-    public @Nullable SchemaObject object(TableName name) {
+    public @Nullable SchemaObject object(ObjectName name) {
         return objectsByName.get(name);
     }
 
@@ -189,7 +189,7 @@ public final class Catalog {
     }
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
-    public boolean isNameInUse(TableName name) {
+    public boolean isNameInUse(ObjectName name) {
         return objectsByName.containsKey(name) || keyNames.contains(name);
     }
 
@@ -214,12 +214,12 @@ public final class Catalog {
     }
 
     /** Looks up an index. An index that belongs to a foreign key is returned only if no other index has the name. */
-    public @Nullable IndexDef index(TableName name) {
+    public @Nullable IndexDef index(ObjectName name) {
         return indexesByName.get(name);
     }
 
     /** Returns one of the tables that have a constraint with the name, or null. */
-    public @Nullable TableDef tableOfConstraint(TableName name) {
+    public @Nullable TableDef tableOfConstraint(ObjectName name) {
         return tablesByConstraint.get(name);
     }
 

@@ -391,12 +391,12 @@ public final class CatalogCodec {
         return reader.getBoolean() ? reader.getString() : null;
     }
 
-    public static void writeName(ByteWriter writer, TableName name) {
+    public static void writeName(ByteWriter writer, ObjectName name) {
         writer.putString(name.schema()).putString(name.name());
     }
 
-    public static TableName readName(ByteReader reader) {
-        return new TableName(reader.getString(), reader.getString());
+    public static ObjectName readName(ByteReader reader) {
+        return new ObjectName(reader.getString(), reader.getString());
     }
 
     public static void writeColumn(ByteWriter writer, ColumnDef column) {

@@ -7,7 +7,7 @@ public interface SchemaObject {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 
-    TableName name();
+    ObjectName name();
 
     ObjectKind kind();
 

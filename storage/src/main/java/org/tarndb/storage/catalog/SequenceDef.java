@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SequenceDef(
         long id,
-        TableName name,
+        ObjectName name,
         SequenceOptions options,
         @Nullable ObjectAddress owner,
         long counterId,
@@ -32,7 +32,7 @@ public record SequenceDef(
                 && table.columns().get(table.ordinalOf(owner.name())).isIdentity();
     }
 
-    public SequenceDef withName(TableName newName) {
+    public SequenceDef withName(ObjectName newName) {
         return new SequenceDef(id, newName, options, owner, counterId, initialValue);
     }
 

@@ -152,7 +152,7 @@ public final class TableAlterations {
                 .build();
     }
 
-    public static TableDef withName(TableDef table, TableName name) {
+    public static TableDef withName(TableDef table, ObjectName name) {
         return table.toBuilder().name(name).build();
     }
 

@@ -19,7 +19,7 @@ import org.tarndb.storage.codec.RowSchemas;
  */
 public final class TableDef implements SchemaObject {
     private final long id;
-    private final TableName name;
+    private final ObjectName name;
     private final List<ColumnDef> columns;
     private final List<Integer> primaryKey;
     private final String primaryKeyName;
@@ -41,7 +41,7 @@ public final class TableDef implements SchemaObject {
      */
     public TableDef(
             long id,
-            TableName name,
+            ObjectName name,
             List<ColumnDef> columns,
             List<Integer> primaryKey,
             String primaryKeyName,
@@ -71,7 +71,7 @@ public final class TableDef implements SchemaObject {
                 indexes.stream().map(index -> new IndexEntries(this, index)).toList();
     }
 
-    public static Builder builder(long id, TableName name) {
+    public static Builder builder(long id, ObjectName name) {
         return new Builder(id, name);
     }
 
@@ -106,7 +106,7 @@ public final class TableDef implements SchemaObject {
     }
 
     @Override
-    public TableName name() {
+    public ObjectName name() {
         return name;
     }
 
@@ -360,7 +360,7 @@ public final class TableDef implements SchemaObject {
     /** A builder for {@link TableDef}. Not thread-safe. */
     public static final class Builder {
         private final long id;
-        private TableName name;
+        private ObjectName name;
         private List<ColumnDef> columns = List.of();
         private List<Integer> primaryKey = List.of();
         private String primaryKeyName = "";
@@ -371,12 +371,12 @@ public final class TableDef implements SchemaObject {
         private List<Integer> droppedColumnNumbers = List.of();
         private @Nullable RowSchemas schemas;
 
-        private Builder(long id, TableName name) {
+        private Builder(long id, ObjectName name) {
             this.id = id;
             this.name = name;
         }
 
-        public Builder name(TableName changed) {
+        public Builder name(ObjectName changed) {
             name = changed;
             return this;
         }

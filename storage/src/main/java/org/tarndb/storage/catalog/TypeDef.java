@@ -13,8 +13,8 @@ public record TypeDef(EnumDef definition) implements SchemaObject {
     }
 
     @Override
-    public TableName name() {
-        return new TableName(definition.schema(), definition.name());
+    public ObjectName name() {
+        return new ObjectName(definition.schema(), definition.name());
     }
 
     @Override
@@ -35,7 +35,7 @@ public record TypeDef(EnumDef definition) implements SchemaObject {
         return SqlType.enumOf(definition);
     }
 
-    public TypeDef withName(TableName newName) {
+    public TypeDef withName(ObjectName newName) {
         return new TypeDef(definition.withName(newName.schema(), newName.name()));
     }
 

@@ -11,7 +11,7 @@ import java.util.Set;
  * @param sql the query, with schema-qualified object names; rewritten when an object that it uses is altered
  * @param dependencies the objects and columns that the query uses directly
  */
-public record ViewDef(long id, TableName name, List<ColumnDef> columns, String sql, Set<ObjectAddress> dependencies)
+public record ViewDef(long id, ObjectName name, List<ColumnDef> columns, String sql, Set<ObjectAddress> dependencies)
         implements SchemaObject {
     public ViewDef {
         columns = List.copyOf(columns);
@@ -23,7 +23,7 @@ public record ViewDef(long id, TableName name, List<ColumnDef> columns, String s
         return ObjectKind.VIEW;
     }
 
-    public ViewDef withName(TableName newName) {
+    public ViewDef withName(ObjectName newName) {
         return new ViewDef(id, newName, columns, sql, dependencies);
     }
 

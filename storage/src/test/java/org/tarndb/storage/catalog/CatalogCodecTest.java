@@ -47,7 +47,7 @@ class CatalogCodecTest {
                         random.nextBoolean() ? IndexState.ACTIVE : IndexState.BUILDING));
             }
             List<Integer> key = random.nextBoolean() ? List.of() : List.of(random.nextInt(columns.size()));
-            catalog = catalog.withTable(TableDef.builder(tableId, new TableName(Catalog.DEFAULT_SCHEMA, "T" + t))
+            catalog = catalog.withTable(TableDef.builder(tableId, new ObjectName(Catalog.DEFAULT_SCHEMA, "T" + t))
                     .columns(columns)
                     .primaryKey(key, "T_PKEY")
                     .indexes(indexes)

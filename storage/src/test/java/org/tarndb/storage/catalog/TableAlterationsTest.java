@@ -58,7 +58,7 @@ class TableAlterationsTest {
             IndexDef index =
                     new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.ACTIVE);
             table = new TableDef(
-                    1, new TableName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(), "T_PKEY", List.of(index));
+                    1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(), "T_PKEY", List.of(index));
         }
 
         private SqlType type() {
@@ -192,7 +192,7 @@ class TableAlterationsTest {
         for (int i = 0; i < columns; i++) {
             defs.add(new ColumnDef("C" + i, SqlType.INTEGER, true, null));
         }
-        return new TableDef(1, new TableName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(0), "T_PKEY", List.of());
+        return new TableDef(1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(0), "T_PKEY", List.of());
     }
 
     /** Decoding the row with the wrong layout would silently return wrong values and corrupt indexes. */

@@ -14,8 +14,8 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.lsm.StorageOptions;
@@ -34,7 +34,7 @@ class TableCheckTest {
     private static final IndexDef BUILDING = index(3, "BUILDING", false, IndexState.BUILDING);
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName(Catalog.DEFAULT_SCHEMA, "T"),
+            new ObjectName(Catalog.DEFAULT_SCHEMA, "T"),
             List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),

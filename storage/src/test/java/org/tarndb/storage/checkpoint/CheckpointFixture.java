@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -51,7 +51,7 @@ final class CheckpointFixture implements AutoCloseable {
     }
 
     private static TableDef table(long id, String engine) {
-        return TableDef.builder(id, new TableName("public", "t" + id))
+        return TableDef.builder(id, new ObjectName("public", "t" + id))
                 .options(new TreeMap<>(Map.of("ENGINE", engine)))
                 .build();
     }

@@ -14,8 +14,8 @@ import java.util.Set;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.checkpoint.Checkpoint;
@@ -64,7 +64,7 @@ public final class Salvage {
      * @param rows the number of rows in the copy, by table
      * @param losses the other losses: later commits, whole tables and removed constraints
      */
-    public record Report(CommitPoint point, Map<TableName, Long> rows, List<LostRange> ranges, List<String> losses) {}
+    public record Report(CommitPoint point, Map<ObjectName, Long> rows, List<LostRange> ranges, List<String> losses) {}
 
     private final Env env;
     private final DatabaseFiles source;
@@ -265,7 +265,7 @@ public final class Salvage {
     }
 
     private Report report() {
-        Map<TableName, Long> rows = new LinkedHashMap<>();
+        Map<ObjectName, Long> rows = new LinkedHashMap<>();
         for (TableDef table : version.catalog().tables()) {
             if (!table.name().isTemporary()) {
                 rows.put(

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.lock.LockKey;
 
 /** The lock keys for catalog objects. */
@@ -30,7 +30,7 @@ public final class CatalogLocks {
     }
 
     /** Returns the key for the name of a table, view, sequence, type or index. */
-    public static LockKey ofName(TableName name) {
+    public static LockKey ofName(ObjectName name) {
         return LockKey.name(NAMES, name.toString());
     }
 
@@ -54,7 +54,7 @@ public final class CatalogLocks {
         return LockKey.name(PUBLICATIONS, publication);
     }
 
-    public static LockKey ofConstraint(TableName constraint) {
+    public static LockKey ofConstraint(ObjectName constraint) {
         return LockKey.name(CONSTRAINTS, constraint.toString());
     }
 

@@ -1,8 +1,8 @@
 package org.tarndb.txn.ddl;
 
 import java.util.List;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.storage.catalog.TableName;
 
 /**
  * The specification of a new foreign key.
@@ -14,7 +14,7 @@ import org.tarndb.storage.catalog.TableName;
 public record ForeignKeySpec(
         String name,
         List<Integer> columns,
-        TableName referencedTable,
+        ObjectName referencedTable,
         List<String> referencedColumns,
         ReferentialAction onDelete,
         ReferentialAction onUpdate,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexShape;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.type.SqlType;
 
 /** An ALTER TABLE action. Column ordinals refer to the table definition that the statement resolved. */
@@ -73,7 +73,7 @@ public sealed interface TableAlteration {
     record Using(SqlType type, Function<byte[], @Nullable Object> value) {}
 
     /** Renames the table or moves it, with its indexes, to another schema. */
-    record Rename(TableName name) implements TableAlteration {}
+    record Rename(ObjectName name) implements TableAlteration {}
 
     /**
      * Adds or drops the primary key, rewriting the table.

@@ -9,9 +9,9 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -130,7 +130,7 @@ public sealed interface TableChange {
         }
     }
 
-    record Rename(TableName name) implements TableChange {
+    record Rename(ObjectName name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             return TableAlterations.withName(table, name);

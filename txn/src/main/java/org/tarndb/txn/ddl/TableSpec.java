@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 
 /**
  * The specification of a new table.
@@ -17,7 +17,7 @@ import org.tarndb.storage.catalog.TableName;
  * @param options validated values by {@link org.tarndb.storage.catalog.TableOption} name
  */
 public record TableSpec(
-        TableName name,
+        ObjectName name,
         List<ColumnDef> columns,
         List<Integer> primaryKey,
         String primaryKeyName,
@@ -36,7 +36,7 @@ public record TableSpec(
 
     /** Specifies a table without CHECK constraints, foreign keys or options. */
     public TableSpec(
-            TableName name,
+            ObjectName name,
             List<ColumnDef> columns,
             List<Integer> primaryKey,
             String primaryKeyName,

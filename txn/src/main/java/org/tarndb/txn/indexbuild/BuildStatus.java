@@ -3,7 +3,7 @@ package org.tarndb.txn.indexbuild;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -21,7 +21,7 @@ public record BuildStatus(
         long indexId,
         String indexName,
         long tableId,
-        TableName table,
+        ObjectName table,
         BuildKind kind,
         boolean unique,
         BuildPhase phase,

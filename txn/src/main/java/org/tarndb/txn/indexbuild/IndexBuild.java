@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
@@ -40,7 +40,7 @@ public final class IndexBuild {
     private final CommitPipeline pipeline;
     private final Waits waits;
     private final Clock clock;
-    private final TableName table;
+    private final ObjectName table;
     private final IndexDef index;
     private final ForeignKeyValidator.@Nullable Target foreignKey;
     private final Instant started;
@@ -101,8 +101,8 @@ public final class IndexBuild {
     }
 
     /** Returns the current name of the index or foreign key, which can be renamed during the build. */
-    public TableName indexName() {
-        return new TableName(table.schema(), nameIn(pipeline.confirmed()));
+    public ObjectName indexName() {
+        return new ObjectName(table.schema(), nameIn(pipeline.confirmed()));
     }
 
     private String nameIn(DatabaseVersion version) {

@@ -17,8 +17,8 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
@@ -402,7 +402,7 @@ public final class IndexBuilds implements AutoCloseable {
      * Returns the running build with the given name, or null. An index takes precedence over a foreign key with the
      * same name. Builds whose index was dropped are skipped, because the name may have been reused.
      */
-    public @Nullable IndexBuild find(TableName name) {
+    public @Nullable IndexBuild find(ObjectName name) {
         lock.lock();
         try {
             IndexBuild foreignKeyBuild = null;

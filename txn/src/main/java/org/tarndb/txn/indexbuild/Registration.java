@@ -11,8 +11,8 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -65,8 +65,8 @@ abstract class Registration {
                 : List.of();
     }
 
-    TableName qualify(String name) {
-        return new TableName(plannedTable.name().schema(), name);
+    ObjectName qualify(String name) {
+        return new ObjectName(plannedTable.name().schema(), name);
     }
 
     /** Returns the changes for {@code tip}, after checking that the table still matches the planned one. */

@@ -25,12 +25,12 @@ import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -151,7 +151,7 @@ public final class SchemaEditor {
 
     /** Creates the table without its foreign keys. The caller has reserved its name. */
     private TableDef defineTable(TableSpec spec) {
-        TableName name = spec.name();
+        ObjectName name = spec.name();
         long tableId = transaction.context().nextObjectId();
         List<IndexDef> indexes = new ArrayList<>();
         for (IndexSpec unique : spec.uniqueConstraints()) {
@@ -173,11 +173,11 @@ public final class SchemaEditor {
 
     void reserveKeyNames(TableDef table, String schema) {
         if (table.hasPrimaryKey()) {
-            reserveName(new TableName(schema, table.primaryKeyName()));
+            reserveName(new ObjectName(schema, table.primaryKeyName()));
         }
         for (IndexDef index : table.indexes()) {
             if (!index.isOwnedByForeignKey()) {
-                reserveName(new TableName(schema, index.name()));
+                reserveName(new ObjectName(schema, index.name()));
             }
         }
     }
@@ -187,7 +187,7 @@ public final class SchemaEditor {
      *
      * @throws TarnException DUPLICATE_TABLE, DUPLICATE_OBJECT if a type has the name, or UNDEFINED_SCHEMA
      */
-    public void reserveName(TableName name) {
+    public void reserveName(ObjectName name) {
         if (!tryReserveName(name)) {
             SchemaObject existing = statement.catalog().object(name);
             throw new TarnException(
@@ -199,7 +199,7 @@ public final class SchemaEditor {
     }
 
     /** Locks a name, waiting for any transaction that creates or drops it, and returns whether it is free. */
-    public boolean tryReserveName(TableName name) {
+    public boolean tryReserveName(ObjectName name) {
         statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARE);
         statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
@@ -337,7 +337,7 @@ public final class SchemaEditor {
      *     online build
      */
     public TableDef alterTable(TableDef table, TableAlteration alteration) {
-        return new AlterTableExecutor(statement, this).alter(table, alteration);
+        return new TableEditor(statement, this).alter(table, alteration);
     }
 
     /** Sets the listed table options, blocking writers. A null value resets an option. */
@@ -373,7 +373,7 @@ public final class SchemaEditor {
 
     /** Builds an index within the transaction, blocking writers. Throws UNIQUE_VIOLATION or DUPLICATE_TABLE. */
     public IndexDef createIndex(TableDef planned, IndexSpec spec) {
-        TableName name = new TableName(planned.name().schema(), spec.name());
+        ObjectName name = new ObjectName(planned.name().schema(), spec.name());
         lockToScan(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.requireUnaltered(planned);
@@ -441,7 +441,7 @@ public final class SchemaEditor {
      * @throws TarnException UNDEFINED_OBJECT, DUPLICATE_TABLE, DUPLICATE_OBJECT, or OBJECT_NOT_IN_STATE if the index
      *     belongs to a foreign key
      */
-    public void renameIndex(TableName name, String newName) {
+    public void renameIndex(ObjectName name, String newName) {
         IndexDef index = lockIndex(name, LockMode.SHARE_UPDATE_EXCLUSIVE);
         if (index.isOwnedByForeignKey()) {
             throw new TarnException(
@@ -455,10 +455,10 @@ public final class SchemaEditor {
         renameIndex(index, name, newName);
     }
 
-    private void renameIndex(IndexDef index, TableName name, String newName) {
+    private void renameIndex(IndexDef index, ObjectName name, String newName) {
         statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         if (!index.isOwnedByForeignKey()) {
-            reserveName(new TableName(name.schema(), newName));
+            reserveName(new ObjectName(name.schema(), newName));
         }
         changeTable(index.tableId(), new TableChange.RenameIndex(index.id(), newName));
     }
@@ -468,12 +468,12 @@ public final class SchemaEditor {
      *
      * @throws TarnException UNDEFINED_OBJECT, or DEPENDENT_OBJECTS if a constraint depends on the index
      */
-    public void dropIndex(TableName name) {
+    public void dropIndex(ObjectName name) {
         dropIndex(name, false);
     }
 
     /** Drops an index and, with {@code cascade}, the foreign keys that reference it. */
-    public void dropIndex(TableName name, boolean cascade) {
+    public void dropIndex(ObjectName name, boolean cascade) {
         IndexDef index = lockIndex(name, LockMode.ROW_EXCLUSIVE);
         if (index.constraint()) {
             throw new TarnException(
@@ -490,7 +490,7 @@ public final class SchemaEditor {
     }
 
     void dropIndex(TableDef table, IndexDef index, String description, boolean cascade) {
-        statement.lock(CatalogLocks.ofName(new TableName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofName(new ObjectName(table.name().schema(), index.name())), LockMode.EXCLUSIVE);
         detachForeignKeys(table, index.id(), description, cascade);
         statement.changeCatalog(new CatalogChange.DropIndex(index));
     }
@@ -535,7 +535,7 @@ public final class SchemaEditor {
     }
 
     /** Locks the table of an index and then the index's name, in the same order as other DDL. */
-    private IndexDef lockIndex(TableName name, LockMode tableMode) {
+    private IndexDef lockIndex(ObjectName name, LockMode tableMode) {
         IndexDef index = statement.catalog().index(name);
         long lockedTableId;
         do {
@@ -550,7 +550,7 @@ public final class SchemaEditor {
         return index;
     }
 
-    private IndexDef requireIndex(TableName name) {
+    private IndexDef requireIndex(ObjectName name) {
         IndexDef index =
                 statement.catalog(candidate -> candidate.index(name) != null).index(name);
         if (index == null) {
@@ -583,7 +583,7 @@ public final class SchemaEditor {
     /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
     public void addUnique(TableDef planned, IndexSpec spec) {
         lockToScan(planned);
-        reserveName(new TableName(planned.name().schema(), spec.name()));
+        reserveName(new ObjectName(planned.name().schema(), spec.name()));
         reserveConstraintName(planned, spec.name());
         createIndex(planned, spec);
     }
@@ -671,7 +671,7 @@ public final class SchemaEditor {
     public void renameConstraint(TableDef planned, String name, String newName) {
         lockTable(planned);
         TableDef table = statement.currentTable(planned);
-        TableName qualified = new TableName(table.name().schema(), name);
+        ObjectName qualified = new ObjectName(table.name().schema(), name);
         IndexDef index = indexOf(table, name);
         if (index == null && !table.hasConstraint(name)) {
             throw new TarnException(
@@ -679,7 +679,7 @@ public final class SchemaEditor {
                     "constraint \"" + name + "\" of table \"" + table.name() + "\" does not exist");
         }
         if (index == null ? table.primaryKeyName().equals(name) : index.unique()) {
-            reserveName(new TableName(qualified.schema(), newName));
+            reserveName(new ObjectName(qualified.schema(), newName));
         }
         lockConstraintNames(table, qualified, newName);
         if (index != null) {
@@ -700,7 +700,7 @@ public final class SchemaEditor {
         return null;
     }
 
-    private void lockConstraintNames(TableDef table, TableName name, String newName) {
+    private void lockConstraintNames(TableDef table, ObjectName name, String newName) {
         statement.lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
         reserveConstraintName(table, newName);
     }
@@ -758,7 +758,7 @@ public final class SchemaEditor {
     }
 
     void reserveConstraintName(TableDef table, String name) {
-        statement.lock(CatalogLocks.ofConstraint(new TableName(table.name().schema(), name)), LockMode.EXCLUSIVE);
+        statement.lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
         ObjectAddress address = ObjectAddress.constraint(table, name);
         if (address.existsIn(statement.catalog(candidate -> !address.existsIn(candidate)))) {
             throw new TarnException(

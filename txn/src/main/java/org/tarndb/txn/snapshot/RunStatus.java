@@ -2,7 +2,7 @@ package org.tarndb.txn.snapshot;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -22,7 +22,7 @@ import org.tarndb.storage.error.TarnException;
 public record RunStatus(
         long runId,
         @Nullable String publication,
-        TableName table,
+        ObjectName table,
         String location,
         PublishPhase phase,
         long rowsDone,

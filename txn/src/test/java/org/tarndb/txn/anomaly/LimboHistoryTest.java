@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
@@ -155,7 +155,7 @@ class LimboHistoryTest {
             Transaction transaction = db.begin();
             try {
                 transaction.execute("DROP INDEX", Cancellation.never(), statement -> {
-                    statement.schema().dropIndex(new TableName("public", "i"));
+                    statement.schema().dropIndex(new ObjectName("public", "i"));
                     return 0;
                 });
                 transaction.commit();

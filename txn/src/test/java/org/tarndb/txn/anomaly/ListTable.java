@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -26,7 +26,7 @@ import org.tarndb.txn.view.TableView;
  * {@code 3:,8,9}, so that it can have a unique index.
  */
 final class ListTable {
-    private static final TableName NAME = new TableName("public", "lists");
+    private static final ObjectName NAME = new ObjectName("public", "lists");
 
     private final TestDatabase db;
 

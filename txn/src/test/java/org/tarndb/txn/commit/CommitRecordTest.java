@@ -20,10 +20,10 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
@@ -68,7 +68,7 @@ class CommitRecordTest {
                 random.nextBoolean() ? IndexState.ACTIVE : IndexState.BUILDING);
         TableDef table = new TableDef(
                 id,
-                new TableName("s", "t"),
+                new ObjectName("s", "t"),
                 List.of(new ColumnDef("a", SqlType.decimal(20, 3), false, null)),
                 List.of(0),
                 "p",

@@ -17,8 +17,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -40,7 +40,7 @@ class RebaseTest {
     private static final int KEYS = 400;
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("public", "t"),
+            new ObjectName("public", "t"),
             List.of(new ColumnDef("a", SqlType.INTEGER, false, null), new ColumnDef("b", SqlType.INTEGER, true, null)),
             List.of(0),
             "t_pkey",

@@ -25,8 +25,8 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -45,7 +45,7 @@ import org.tarndb.txn.memory.MemoryAccount;
 class IndexLoaderTest {
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("public", "t"),
+            new ObjectName("public", "t"),
             List.of(
                     new ColumnDef("a", SqlType.INTEGER, false, null),
                     new ColumnDef("b", SqlType.INTEGER, true, null),

@@ -20,9 +20,9 @@ import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.ManualClock;
@@ -53,7 +53,7 @@ class CancellationChecksTest {
     private static final long SLICE_NANOS = 1_000_000;
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("public", "T"),
+            new ObjectName("public", "T"),
             List.of(new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)),
             List.of(0),
             "T_PKEY",

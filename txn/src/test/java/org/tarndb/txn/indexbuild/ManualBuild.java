@@ -1,7 +1,7 @@
 package org.tarndb.txn.indexbuild;
 
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -29,11 +29,11 @@ public final class ManualBuild {
 
     private final CommitPipeline pipeline;
     private final SortSpace space;
-    private final TableName name;
+    private final ObjectName name;
     private final BuildOptions options;
     private final DeterministicScheduler scheduler;
 
-    public ManualBuild(TestDatabase db, TableName name, BuildOptions options) {
+    public ManualBuild(TestDatabase db, ObjectName name, BuildOptions options) {
         this.pipeline = db.pipeline();
         this.space = new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE), db.database.stores());
         this.name = name;

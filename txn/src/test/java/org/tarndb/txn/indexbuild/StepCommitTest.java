@@ -15,8 +15,8 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
@@ -47,7 +47,7 @@ class StepCommitTest {
     private static final BuildOptions OPTIONS = new BuildOptions(Long.MAX_VALUE, LATCHED_CHANGES, SLICE_NANOS, 1 << 20);
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("public", "T"),
+            new ObjectName("public", "T"),
             List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),

@@ -16,8 +16,8 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -35,7 +35,7 @@ import org.tarndb.txn.ddl.TableSpec;
 
 /** Tests read validation in the order that prepare uses: full validation, then bounded validation of newer commits. */
 class ReadSetTest {
-    private static final TableName T = new TableName("public", "t");
+    private static final ObjectName T = new ObjectName("public", "t");
 
     private final Database database = Database.openInMemory("reads", Env.system(), DatabaseOptions.defaults());
 

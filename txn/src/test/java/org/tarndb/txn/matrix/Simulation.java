@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.DatabaseOptions;
@@ -26,7 +26,7 @@ import org.tarndb.txn.indexbuild.BuildPhase;
 
 /** A harness that runs a schedule against a real database and the reference model, comparing them after each event. */
 final class Simulation implements AutoCloseable {
-    static final TableName INDEX = new TableName("public", "I");
+    static final ObjectName INDEX = new ObjectName("public", "I");
 
     static final TableSpec TABLE = TestDatabase.table(column("B"), column("C"), column("D"));
     private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults().withLockTimeout(Duration.ofDays(1));

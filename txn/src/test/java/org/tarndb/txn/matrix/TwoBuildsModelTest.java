@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -174,7 +174,7 @@ class TwoBuildsModelTest {
 
         /** A build that receives random events. */
         private final class Build {
-            private final TableName name;
+            private final ObjectName name;
             private final KeyKind kind;
             private final boolean unique = random.nextInt(3) > 0;
             private final ManualBuild manualBuild;
@@ -185,7 +185,7 @@ class TwoBuildsModelTest {
             private boolean duplicateSeen;
 
             Build(String name, KeyKind kind) {
-                this.name = new TableName("public", name);
+                this.name = new ObjectName("public", name);
                 this.kind = kind;
                 manualBuild = new ManualBuild(db, this.name, BUILD_OPTIONS);
             }

@@ -39,7 +39,7 @@ import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -138,7 +138,7 @@ class LanceFormatTest {
     private static TableDef table(long id, String name) {
         return new TableDef(
                 id,
-                new TableName("public", name),
+                new ObjectName("public", name),
                 List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("name", SqlType.VARCHAR, true, null)),
@@ -187,7 +187,7 @@ class LanceFormatTest {
     void publishesEmptyKeylessTableAndAllNullRow() throws IOException {
         TableDef keyed = SampleTables.ofAllTypes();
         TableDef table =
-                new TableDef(2, new TableName("public", "u"), keyed.columns().subList(1, 6), List.of(), "", List.of());
+                new TableDef(2, new ObjectName("public", "u"), keyed.columns().subList(1, 6), List.of(), "", List.of());
         database.define(table);
         assertEquals(0, publish(2).files());
         assertEquals(List.of(), rows(2));

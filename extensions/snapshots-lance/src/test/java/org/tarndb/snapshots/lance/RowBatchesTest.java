@@ -16,7 +16,7 @@ import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
@@ -28,7 +28,7 @@ class RowBatchesTest {
         SampleDatabase database = new SampleDatabase();
         database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("text", SqlType.VARCHAR, true, null)),

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.progress.RateMeter;
@@ -93,18 +93,18 @@ final class RunProgress implements PublishListener {
 
     /** The progress of one table within a run. */
     private static final class TableRun {
-        private final TableName table;
+        private final ObjectName table;
         private final RateMeter meter = new RateMeter();
         private volatile PublishProgress last;
         private volatile long rowsPerSecond;
         private volatile int restarts;
 
-        TableRun(long tableId, TableName table) {
+        TableRun(long tableId, ObjectName table) {
             this.table = table;
             this.last = new PublishProgress(tableId, PublishPhase.WAITING, 0, RunStatus.UNKNOWN, 0);
         }
 
-        TableName table() {
+        ObjectName table() {
             return table;
         }
 

@@ -13,8 +13,8 @@ import org.tarndb.snapshots.layout.LayoutParser.PartitionTerm;
 import org.tarndb.snapshots.layout.LayoutParser.SortTerm;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -23,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
 class FileLayoutTest {
     private static final TableDef TABLE = new TableDef(
             1,
-            new TableName("public", "t"),
+            new ObjectName("public", "t"),
             List.of(
                     new ColumnDef("id", SqlType.BIGINT, false, null),
                     new ColumnDef("name", SqlType.VARCHAR, true, null),

@@ -38,9 +38,9 @@ import org.tarndb.snapshots.schema.RowConverter;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -274,7 +274,7 @@ class ParquetRoundTripTest {
     private static TableDef numbers(SqlType type) {
         return new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(new ColumnDef("a", type, false, null), new ColumnDef("b", SqlType.VARCHAR, true, null)),
                 List.of(0),
                 "t_pkey",
@@ -289,7 +289,7 @@ class ParquetRoundTripTest {
         assertFalse(opensWithIntegerReader(schema.columns().get(1)), "text");
         FileSchema twoKeys = FileSchema.of(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(
                         new ColumnDef("a", SqlType.BIGINT, false, null),
                         new ColumnDef("b", SqlType.BIGINT, false, null),
@@ -317,7 +317,7 @@ class ParquetRoundTripTest {
     void readsOldFileWithEvolvedSchema() throws IOException {
         TableDef before = new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(
                         new ColumnDef("a", SqlType.INTEGER, false, null),
                         new ColumnDef("b", SqlType.REAL, true, null),

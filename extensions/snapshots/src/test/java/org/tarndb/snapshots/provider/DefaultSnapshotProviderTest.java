@@ -31,8 +31,8 @@ import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -83,7 +83,7 @@ class DefaultSnapshotProviderTest {
     private static TableDef table(long id, String name) {
         return new TableDef(
                 id,
-                new TableName("public", name),
+                new ObjectName("public", name),
                 List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("name", SqlType.VARCHAR, true, null)),

@@ -23,9 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.snapshots.publication.PublicationWorker.Backoff;
 import org.tarndb.snapshots.publication.Publisher.RunHistory;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.Signal;
@@ -54,7 +54,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 class PublicationSchedulerTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
-    private static final TableDef TABLE = TableDef.builder(1, new TableName("public", "t"))
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "t"))
             .columns(List.of(new ColumnDef("x", SqlType.INTEGER, false, null)))
             .build();
 
@@ -293,7 +293,7 @@ class PublicationSchedulerTest {
         define(everyMinute(false));
         RunStatus started = run();
         assertEquals("p", started.publication());
-        assertEquals(new TableName("public", "t"), started.table());
+        assertEquals(new ObjectName("public", "t"), started.table());
         assertEquals("file:///t", started.location());
         assertEquals(PublishPhase.WRITING, started.phase());
         assertEquals(List.of(0L, 4000L, 0L), List.of(started.rowsDone(), started.rowsTotal(), started.rowsPerSecond()));

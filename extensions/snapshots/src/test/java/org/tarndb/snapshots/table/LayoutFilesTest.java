@@ -20,8 +20,8 @@ import org.tarndb.snapshots.table.LayoutFixture.DataFileRows;
 import org.tarndb.snapshots.table.PublishResult.Kind;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests which files are written and read for partitioned and sorted tables. */
@@ -119,7 +119,7 @@ class LayoutFilesTest {
         LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
                 List.of(),
                 "",

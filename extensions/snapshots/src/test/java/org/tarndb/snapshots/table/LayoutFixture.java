@@ -28,8 +28,8 @@ import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -66,7 +66,7 @@ final class LayoutFixture {
         for (SqlType type : types) {
             columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        database.define(new TableDef(1, new TableName("public", "t"), columns, List.of(0), "t_pkey", List.of()));
+        database.define(new TableDef(1, new ObjectName("public", "t"), columns, List.of(0), "t_pkey", List.of()));
     }
 
     private MetadataLog log() {

@@ -26,8 +26,8 @@ import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
@@ -54,7 +54,7 @@ class PruningTest {
         SampleDatabase database = new SampleDatabase();
         database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(new ColumnDef("id", SqlType.BIGINT, false, null), new ColumnDef("v", type, true, null)),
                 List.of(0),
                 "t_pkey",

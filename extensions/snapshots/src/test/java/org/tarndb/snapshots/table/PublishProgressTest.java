@@ -24,8 +24,8 @@ import org.tarndb.snapshots.table.PublishJob.Target;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -49,7 +49,7 @@ class PublishProgressTest {
     void define() {
         database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("name", SqlType.VARCHAR, true, null)),

@@ -40,9 +40,9 @@ import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SampleTables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -123,7 +123,7 @@ class PublishingTest {
         for (SqlType type : types) {
             columns.add(new ColumnDef("c" + columns.size(), type, !columns.isEmpty(), null));
         }
-        return new TableDef(id, new TableName("public", "t" + id), columns, List.of(0), "t_pkey" + id, List.of());
+        return new TableDef(id, new ObjectName("public", "t" + id), columns, List.of(0), "t_pkey" + id, List.of());
     }
 
     private void fill(long id, int count) {
@@ -298,7 +298,7 @@ class PublishingTest {
     void usesRowIdWithoutPrimaryKey() {
         database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
                 List.of(),
                 "",

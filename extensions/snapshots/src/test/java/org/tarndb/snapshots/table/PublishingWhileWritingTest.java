@@ -20,8 +20,8 @@ import org.tarndb.snapshots.publication.PublishedVersionCache;
 import org.tarndb.snapshots.testkit.CountingObjectStore;
 import org.tarndb.snapshots.testkit.ForwardingObjectStore;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
@@ -39,7 +39,7 @@ import org.tarndb.txn.lock.LockWait;
  * writers.
  */
 class PublishingWhileWritingTest {
-    private static final TableName ACCOUNTS = new TableName("public", "accounts");
+    private static final ObjectName ACCOUNTS = new ObjectName("public", "accounts");
     private static final int ROWS = 600;
     private static final long BALANCE = 100;
 

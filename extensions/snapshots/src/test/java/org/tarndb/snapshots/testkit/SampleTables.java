@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Json;
@@ -73,7 +73,7 @@ public final class SampleTables {
         for (SqlType type : allTypes()) {
             columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        return new TableDef(1, new TableName("public", "t"), columns, List.of(0), "t_pkey", List.of());
+        return new TableDef(1, new ObjectName("public", "t"), columns, List.of(0), "t_pkey", List.of());
     }
 
     /** Returns a random value in internal representation, sometimes NULL or an edge case. */

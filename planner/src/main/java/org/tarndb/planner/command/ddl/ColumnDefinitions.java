@@ -27,9 +27,9 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
@@ -50,11 +50,11 @@ final class ColumnDefinitions {
             SqlType.BIGINT);
 
     private final DdlContext ddl;
-    private final TableName table;
+    private final ObjectName table;
     /** The new sequences that have no owner yet, by column name. */
     private final Map<String, SequenceDef> sequences = new LinkedHashMap<>();
 
-    ColumnDefinitions(DdlContext ddl, TableName table) {
+    ColumnDefinitions(DdlContext ddl, ObjectName table) {
         this.ddl = ddl;
         this.table = table;
     }

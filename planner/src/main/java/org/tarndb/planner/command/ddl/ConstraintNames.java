@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.TableName;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
@@ -16,11 +16,11 @@ import org.tarndb.storage.error.ErrorCode;
  * PostgreSQL, such as {@code t_pkey} and {@code t_a_b_fkey}, because migration scripts refer to them.
  */
 final class ConstraintNames {
-    private final TableName table;
+    private final ObjectName table;
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
 
-    ConstraintNames(TableName table, Catalog catalog) {
+    ConstraintNames(ObjectName table, Catalog catalog) {
         this.table = table;
         this.catalog = catalog;
     }
@@ -59,7 +59,7 @@ final class ConstraintNames {
     }
 
     private boolean isTaken(String name) {
-        TableName qualified = new TableName(table.schema(), name);
+        ObjectName qualified = new ObjectName(table.schema(), name);
         return taken.contains(name) || catalog.isNameInUse(qualified) || catalog.tableOfConstraint(qualified) != null;
     }
 }

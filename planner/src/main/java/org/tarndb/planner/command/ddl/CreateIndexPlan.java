@@ -18,8 +18,8 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -59,7 +59,7 @@ final class CreateIndexPlan implements CommandPlan {
         if (node.online()) {
             OnlineBuilds.requireNoTransaction(session, "CREATE INDEX ... ONLINE");
         }
-        TableName name = indexName(table, session.view().catalog());
+        ObjectName name = indexName(table, session.view().catalog());
         if (skipIfExists(name, session)) {
             return null;
         }
@@ -71,7 +71,7 @@ final class CreateIndexPlan implements CommandPlan {
         return null;
     }
 
-    private void build(SessionControl session, TableName name) {
+    private void build(SessionControl session, ObjectName name) {
         IndexBuild build;
         try {
             build = OnlineBuilds.start(
@@ -93,7 +93,7 @@ final class CreateIndexPlan implements CommandPlan {
      * Returns whether IF NOT EXISTS applies. If the existing index is still being built, waits for it unless NOWAIT is
      * specified.
      */
-    private boolean skipIfExists(TableName name, SessionControl session) {
+    private boolean skipIfExists(ObjectName name, SessionControl session) {
         IndexDef index = session.view().catalog().index(name);
         if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
             return false;
@@ -111,7 +111,7 @@ final class CreateIndexPlan implements CommandPlan {
     private void create(SessionControl session) {
         DdlContext.run(session, ddl -> {
             TableDef table = ddl.names().requireTable(node.table());
-            TableName name = indexName(table, ddl.catalog());
+            ObjectName name = indexName(table, ddl.catalog());
             IndexSpec spec = spec(table, name, session);
             if (ddl.reserve(name, node.ifNotExists())) {
                 ddl.schema().createIndex(table, spec);
@@ -120,11 +120,11 @@ final class CreateIndexPlan implements CommandPlan {
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */
-    private TableName indexName(TableDef table, Catalog catalog) {
+    private ObjectName indexName(TableDef table, Catalog catalog) {
         QualifiedName name = node.name();
         String schema = table.name().schema();
         if (name == null) {
-            return new TableName(schema, new ConstraintNames(table.name(), catalog).generate(columnNames(), "idx"));
+            return new ObjectName(schema, new ConstraintNames(table.name(), catalog).generate(columnNames(), "idx"));
         }
         if (!name.isSimple() && !name.texts().equals(List.of(schema, name.last().text()))) {
             throw errorAt(
@@ -133,7 +133,7 @@ final class CreateIndexPlan implements CommandPlan {
                             "index \"" + name + "\" must be in the same schema as table \"" + table.name() + "\"")
                     .withHint("Omit the schema from the index name.");
         }
-        return new TableName(schema, name.last().text());
+        return new ObjectName(schema, name.last().text());
     }
 
     /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
@@ -163,7 +163,7 @@ final class CreateIndexPlan implements CommandPlan {
         return key instanceof ColumnReference column ? column.name().last().text() : "expr";
     }
 
-    private IndexSpec spec(TableDef table, TableName name, SessionControl session) {
+    private IndexSpec spec(TableDef table, ObjectName name, SessionControl session) {
         return new IndexSpec(
                 name.name(), new IndexShapeBuilder(table, session.context()).shape(node), false, settings.toOptions());
     }

@@ -13,8 +13,8 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.TableSpec;
@@ -67,13 +67,13 @@ public final class CreateTableAsPlan implements CommandPlan {
     public Result execute(SessionControl session) {
         AtomicLong count = new AtomicLong();
         DdlContext.run(session, ddl -> {
-            TableName name = ddl.nameForCreate(node.name(), node.temporary());
+            ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
             count.set(ddl.reserve(name, node.ifNotExists()) ? create(name, ddl) : 0);
         });
         return Result.ofCount(count.get());
     }
 
-    private long create(TableName name, DdlContext ddl) {
+    private long create(ObjectName name, DdlContext ddl) {
         StatementScope scope = ddl.scope();
         StatementContext context = ddl.session().context();
         QueryPlan query = planner.plan(scope.view(), context);

@@ -28,9 +28,9 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -79,7 +79,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
         rewriter.objects().forEach(object -> dependencies.add(ObjectAddress.of(object)));
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, dependencies, used);
-        TableName name = ddl.nameForCreate(
+        ObjectName name = ddl.nameForCreate(
                 node.name(),
                 node.temporary()
                         || used.stream().anyMatch(object -> object.name().isTemporary()));
@@ -164,7 +164,7 @@ public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementCont
 
         @Override
         public NamedTable table(NamedTable table) {
-            TableName name = references.tables().get(table);
+            ObjectName name = references.tables().get(table);
             return name == null
                     ? table
                     : new NamedTable(qualified(name), table.asOf(), table.alias(), table.position());

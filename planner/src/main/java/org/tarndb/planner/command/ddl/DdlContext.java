@@ -19,11 +19,11 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -127,11 +127,11 @@ record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     /** Returns the name for a new object, creating the session's temporary schema if the object belongs in it. */
-    TableName nameForCreate(QualifiedName name, boolean temporary) {
+    ObjectName nameForCreate(QualifiedName name, boolean temporary) {
         List<String> schemas = name.isSimple() ? session.searchPath().schemas() : name.texts();
         boolean inTemporarySchema = schemas.indexOf(SearchPath.TEMPORARY_ALIAS) == 0;
         if (!temporary && !inTemporarySchema) {
-            TableName resolved = names().nameForCreate(name);
+            ObjectName resolved = names().nameForCreate(name);
             session.authorizer().requireOnSchema(resolved.schema(), Privilege.CREATE);
             return resolved;
         }
@@ -146,7 +146,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
         if (!catalog().schemas().contains(schema)) {
             schema().createSchema(schema);
         }
-        return new TableName(schema, name.last().text());
+        return new ObjectName(schema, name.last().text());
     }
 
     /** Reports that IF EXISTS found no object. */
@@ -159,7 +159,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
     }
 
     /** Reserves the name of a new object. Returns false if it is in use and {@code ifNotExists} is true. */
-    boolean reserve(TableName name, boolean ifNotExists) {
+    boolean reserve(ObjectName name, boolean ifNotExists) {
         if (ifNotExists) {
             boolean reserved = !names().catalog().isNameInUse(name) && schema().tryReserveName(name);
             if (!reserved) {
@@ -176,7 +176,7 @@ record DdlContext(SessionControl session, StatementScope scope) {
      *
      * @param bound the context in which the expression has been bound
      */
-    String store(Expression expression, TableName table, BindContext bound) {
+    String store(Expression expression, ObjectName table, BindContext bound) {
         ObjectReferences references = ObjectReferences.inRowExpression(latestNames(), bound.coercer()::fixedText);
         String sql = SqlPrinter.rewrite(expression, references);
         for (SchemaObject object : references.objects()) {

@@ -42,9 +42,9 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.txn.indexbuild.BuildKind;
 import org.tarndb.txn.indexbuild.BuildSettings;
 import org.tarndb.txn.indexbuild.IndexBuild;
@@ -257,7 +257,7 @@ public final class DdlPlanner {
         }
         IndexBuild build = session.database()
                 .builds()
-                .find(new TableName(table.name().schema(), drop.name().text()));
+                .find(new ObjectName(table.name().schema(), drop.name().text()));
         return build != null
                         && build.index().tableId() == table.id()
                         && (build.kind() == BuildKind.UNIQUE_CONSTRAINT || build.kind() == BuildKind.FOREIGN_KEY)

@@ -20,10 +20,10 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -130,7 +130,7 @@ final class Dependencies {
         }
         for (IndexDef index : current(table).indexes()) {
             if (!index.isReplacement() && index.shape().expressions().stream().anyMatch(sql -> uses(sql, object))) {
-                schema.dropIndex(new TableName(table.name().schema(), index.name()), true);
+                schema.dropIndex(new ObjectName(table.name().schema(), index.name()), true);
             }
         }
     }
@@ -196,7 +196,7 @@ final class Dependencies {
     }
 
     /** Renames an object or moves it to another schema, and updates the SQL that refers to it. */
-    void rename(SchemaObject object, TableName name) {
+    void rename(SchemaObject object, ObjectName name) {
         schema.lock(object);
         if (object instanceof TableDef table) {
             renameWithUses(table, name, () -> schema.alterTable(table, new TableAlteration.Rename(name)));
@@ -204,7 +204,7 @@ final class Dependencies {
                 if (!sequence.name().schema().equals(name.schema())) {
                     rename(
                             sequence,
-                            new TableName(name.schema(), sequence.name().name()));
+                            new ObjectName(name.schema(), sequence.name().name()));
                 }
             }
         } else if (object instanceof ViewDef view) {
@@ -224,7 +224,7 @@ final class Dependencies {
         return tables.stream().map(this::current).toList();
     }
 
-    private void renameWithUses(SchemaObject object, TableName name, Runnable rename) {
+    private void renameWithUses(SchemaObject object, ObjectName name, Runnable rename) {
         SqlRewriter rewriter = ObjectReferences.renaming(object, name, catalog());
         List<TableDef> users = lockTablesUsing(object);
         rename.run();

@@ -20,8 +20,8 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -35,7 +35,7 @@ public final class EnumCommands {
     private EnumCommands() {}
 
     static void create(DdlContext ddl, CreateEnum node) {
-        TableName name = ddl.nameForCreate(node.name(), false);
+        ObjectName name = ddl.nameForCreate(node.name(), false);
         if (!ddl.reserve(name, true)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
         }

@@ -21,11 +21,11 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockMode;
@@ -101,9 +101,9 @@ final class ObjectCommands {
 
     private static void dropIndexes(DdlContext ddl, Drop node, boolean cascade) {
         NameResolver names = ddl.names();
-        Set<TableName> indexes = new LinkedHashSet<>();
+        Set<ObjectName> indexes = new LinkedHashSet<>();
         for (QualifiedName name : node.names()) {
-            TableName resolved = names.resolveIndex(name);
+            ObjectName resolved = names.resolveIndex(name);
             // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
             if (node.ifExists() && !names.catalog().isNameInUse(resolved)) {
                 ddl.skipMissing(ObjectType.INDEX, resolved.name());
@@ -145,8 +145,8 @@ final class ObjectCommands {
                 if (object != null && node.setSchema()) {
                     move(ddl, object, node.target());
                 } else if (object != null) {
-                    TableName name =
-                            new TableName(object.name().schema(), node.target().text());
+                    ObjectName name =
+                            new ObjectName(object.name().schema(), node.target().text());
                     ddl.schema().reserveName(name);
                     ddl.dependencies().rename(object, name);
                 }
@@ -169,7 +169,7 @@ final class ObjectCommands {
         SchemaObject current = ddl.catalog().object(object.id());
         if (current != null && !current.name().schema().equals(schema)) {
             ddl.dependencies()
-                    .rename(current, new TableName(schema, current.name().name()));
+                    .rename(current, new ObjectName(schema, current.name().name()));
         }
     }
 
@@ -188,7 +188,7 @@ final class ObjectCommands {
 
     private static void renameIndex(DdlContext ddl, Rename node) {
         NameResolver names = ddl.names();
-        TableName name = names.resolveIndex(node.name());
+        ObjectName name = names.resolveIndex(node.name());
         String newName = node.target().text();
         TableDef keyed = primaryKeyTable(names, node.name());
         if (keyed != null) {

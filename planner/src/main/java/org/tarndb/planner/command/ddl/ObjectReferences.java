@@ -20,10 +20,10 @@ import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 
@@ -65,10 +65,10 @@ class ObjectReferences implements SqlRewriter {
     }
 
     /** Returns a rewriter of stored SQL that renames one object of the catalog. */
-    static SqlRewriter renaming(SchemaObject renamed, TableName newName, Catalog catalog) {
+    static SqlRewriter renaming(SchemaObject renamed, ObjectName newName, Catalog catalog) {
         return new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT)) {
             @Override
-            TableName nameOf(SchemaObject object) {
+            ObjectName nameOf(SchemaObject object) {
                 return object.id() == renamed.id() ? newName : object.name();
             }
         };
@@ -84,12 +84,12 @@ class ObjectReferences implements SqlRewriter {
         };
     }
 
-    static QualifiedName qualified(TableName name) {
+    static QualifiedName qualified(ObjectName name) {
         return Identifiers.qualified(List.of(name.schema(), name.name()));
     }
 
     /** Returns the string literal that names a sequence. */
-    static Expression literal(TableName name) {
+    static Expression literal(ObjectName name) {
         return new Literal.StringLiteral(NameResolver.print(name), Position.NONE);
     }
 
@@ -98,7 +98,7 @@ class ObjectReferences implements SqlRewriter {
     }
 
     /** Returns the name to print for an object. */
-    TableName nameOf(SchemaObject object) {
+    ObjectName nameOf(SchemaObject object) {
         return object.name();
     }
 
@@ -106,7 +106,7 @@ class ObjectReferences implements SqlRewriter {
     private @Nullable SchemaObject find(QualifiedName name) {
         List<String> parts = name.texts();
         return parts.size() == 2 && SearchPath.isTemporary(parts.get(0))
-                ? names.catalog().object(new TableName(parts.get(0), parts.get(1)))
+                ? names.catalog().object(new ObjectName(parts.get(0), parts.get(1)))
                 : names.find(name);
     }
 

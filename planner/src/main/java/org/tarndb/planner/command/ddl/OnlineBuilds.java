@@ -7,8 +7,8 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -40,7 +40,7 @@ final class OnlineBuilds {
      * @throws TarnException UNDEFINED_OBJECT if the object does not exist; OBJECT_NOT_IN_STATE if it is not being built
      */
     static IndexBuild require(SessionControl session, QualifiedName nameNode) {
-        TableName name = DdlContext.names(session).resolveIndex(nameNode);
+        ObjectName name = DdlContext.names(session).resolveIndex(nameNode);
         IndexBuild build = session.database().builds().find(name);
         if (build != null) {
             return build;
@@ -52,7 +52,7 @@ final class OnlineBuilds {
     }
 
     /** Describes the named index or constraint for an error message. Returns null if it does not exist. */
-    private static @Nullable String describe(Catalog catalog, TableName name) {
+    private static @Nullable String describe(Catalog catalog, ObjectName name) {
         TableDef constrained = catalog.tableOfConstraint(name);
         boolean isForeignKey = constrained != null
                 && constrained.foreignKeys().stream().anyMatch(key -> key.name().equals(name.name()));

@@ -18,11 +18,11 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
@@ -41,7 +41,7 @@ final class SequenceCommands {
     }
 
     static void create(DdlContext ddl, CreateSequence node) {
-        TableName name = ddl.nameForCreate(node.name(), node.temporary());
+        ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
         if (ddl.reserve(name, node.ifNotExists())) {
             ddl.own(new SequenceCommands(ddl, node.options())
                     .reject(Kind.SEQUENCE_NAME)
@@ -72,17 +72,17 @@ final class SequenceCommands {
     }
 
     /** Creates the sequence of a column. The caller sets the owner once the column exists. */
-    SequenceDef createFor(TableName table, ColumnDef column) {
+    SequenceDef createFor(ObjectName table, ColumnDef column) {
         reject(Kind.AS, Kind.OWNED_BY);
         ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.CREATE);
         QualifiedName explicit = name(Kind.SEQUENCE_NAME);
         String name = explicit != null
                 ? explicit.last().text()
                 : new ConstraintNames(table, ddl.catalog()).generate(List.of(column.name()), "seq");
-        return create(new TableName(table.schema(), name), column.type());
+        return create(new ObjectName(table.schema(), name), column.type());
     }
 
-    private SequenceDef create(TableName name, SqlType defaultType) {
+    private SequenceDef create(ObjectName name, SqlType defaultType) {
         SequenceOptions resolved = resolve(null, defaultType);
         long first = requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved);
         ObjectAddress owner = owner(name);
@@ -151,7 +151,7 @@ final class SequenceCommands {
         return option == null ? null : option.name();
     }
 
-    private @Nullable ObjectAddress owner(TableName sequence) {
+    private @Nullable ObjectAddress owner(ObjectName sequence) {
         QualifiedName column = name(Kind.OWNED_BY);
         if (column == null || column.toString().equals("none")) {
             return null;

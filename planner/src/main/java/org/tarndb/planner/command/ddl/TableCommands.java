@@ -28,10 +28,10 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -47,7 +47,7 @@ public final class TableCommands {
     private TableCommands() {}
 
     static void create(DdlContext ddl, CreateTable node) {
-        TableName name = ddl.nameForCreate(node.name(), node.temporary());
+        ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
         if (!ddl.reserve(name, node.ifNotExists())) {
             return;
         }
@@ -102,7 +102,8 @@ public final class TableCommands {
         return constraints.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    private static TableConstraint.@Nullable PrimaryKey primaryKey(TableName table, List<TableConstraint> constraints) {
+    private static TableConstraint.@Nullable PrimaryKey primaryKey(
+            ObjectName table, List<TableConstraint> constraints) {
         List<TableConstraint.PrimaryKey> keys = ofType(TableConstraint.PrimaryKey.class, constraints);
         if (keys.size() > 1) {
             throw errorAt(

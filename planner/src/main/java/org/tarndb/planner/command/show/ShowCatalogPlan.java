@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.ShowCatalog;
+import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.calcite.schema.VirtualTable;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -21,10 +21,10 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
@@ -79,7 +79,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
                 .filter(object -> path.canAccess(object.name().schema()))
                 .sorted(Comparator.comparing(
                         SchemaObject::name,
-                        Comparator.comparing(TableName::schema).thenComparing(TableName::name)))
+                        Comparator.comparing(ObjectName::schema).thenComparing(ObjectName::name)))
                 .toList();
     }
 
@@ -99,7 +99,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     private List<@Nullable Object[]> indexes(Catalog catalog) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableDef table : visible(catalog.tables())) {
-            TableName name = table.name();
+            ObjectName name = table.name();
             if (table.hasPrimaryKey()) {
                 rows.add(row(
                         name.schema(), table.primaryKeyName(), name.name(), "active", DdlGenerator.primaryKey(table)));
@@ -121,7 +121,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
 
     private List<@Nullable Object[]> describe(Catalog catalog) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        TableName name = new NameResolver(catalog, path).resolve(Objects.requireNonNull(node.name()));
+        ObjectName name = new NameResolver(catalog, path).resolve(Objects.requireNonNull(node.name()));
         VirtualTable systemView = new InformationSchema(database).find(name);
         if (systemView != null) {
             systemView

@@ -35,9 +35,9 @@ import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
@@ -398,13 +398,13 @@ public final class SnapshotCommandPlanner {
     private static List<TableDef> resolveTables(
             List<QualifiedName> tables, NameResolver resolver, SnapshotLocation location) {
         List<TableDef> resolved = new ArrayList<>();
-        Map<String, TableName> tablesByDirectory = new HashMap<>();
+        Map<String, ObjectName> tablesByDirectory = new HashMap<>();
         for (QualifiedName name : tables) {
             TableDef table = resolver.requireTable(name);
             if (table.name().isTemporary()) {
                 throw StatementErrors.unsupported("publishing a temporary table", name);
             }
-            TableName other = tablesByDirectory.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
+            ObjectName other = tablesByDirectory.put(table.name().name().toLowerCase(Locale.ROOT), table.name());
             if (table.name().equals(other)) {
                 throw errorAt(
                         name, ErrorCode.INVALID_PARAMETER_VALUE, "table \"" + other + "\" specified more than once");

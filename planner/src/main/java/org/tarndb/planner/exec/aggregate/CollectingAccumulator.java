@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Arguments;
-import org.tarndb.planner.function.JsonWriter;
+import org.tarndb.planner.function.builtin.JsonWriter;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.ArrayBuilder;
 import org.tarndb.storage.type.Json;

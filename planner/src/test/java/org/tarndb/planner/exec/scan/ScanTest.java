@@ -32,8 +32,8 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,7 +53,7 @@ import org.tarndb.txn.view.ReadView;
 /** Compares key lookups and index scans with filtered full table scans. */
 class ScanTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
-    private static final TableName NAME = new TableName("public", "t");
+    private static final ObjectName NAME = new ObjectName("public", "t");
     /** The ordinals of both columns, id and v. */
     private static final List<Integer> ALL_COLUMNS = List.of(0, 1);
 

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableName;
 import org.tarndb.storage.type.SqlType;
 
 /** Reads published tables by path with the Iceberg Java library. */
@@ -133,7 +133,7 @@ class IcebergReadersTest {
     void readsEvolvedSchema() throws IOException {
         published.database.define(new TableDef(
                 1,
-                new TableName("public", "t"),
+                new ObjectName("public", "t"),
                 List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("a", SqlType.INTEGER, true, null),

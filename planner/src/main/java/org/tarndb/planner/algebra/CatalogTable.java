@@ -1,0 +1,42 @@
+package org.tarndb.planner.algebra;
+
+import java.util.stream.IntStream;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.schema.impl.AbstractTable;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.storage.catalog.TableDef;
+
+/** An adapter that exposes a base table to Calcite. Its columns are followed by the encoded key and the encoded row. */
+public final class CatalogTable extends AbstractTable {
+    private final TableDef table;
+    private final @Nullable AsOfVersion asOf;
+
+    public CatalogTable(TableDef table, @Nullable AsOfVersion asOf) {
+        this.table = table;
+        this.asOf = asOf;
+    }
+
+    public TableDef table() {
+        return table;
+    }
+
+    /** Wraps a plan so that it reads the table's AS OF version, if there is one. */
+    public Plan applyAsOf(Plan plan) {
+        return asOf == null ? plan : asOf.wrap(plan);
+    }
+
+    /** Maps a Calcite field index to a column ordinal or a {@link TableColumns} pseudo-column. */
+    public int column(int field) {
+        return TableColumns.ofField(table, field);
+    }
+
+    @Override
+    public RelDataType getRowType(RelDataTypeFactory factory) {
+        return TypeMapping.rowType(IntStream.range(0, table.columns().size() + 2)
+                .mapToObj(field -> TableColumns.type(table, column(field)))
+                .toList());
+    }
+}

@@ -1,0 +1,110 @@
+package org.tarndb.planner.algebra;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.calcite.plan.Convention;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.AbstractRelNode;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
+import org.apache.calcite.rel.type.RelDataType;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * A relational node with exactly one implementation, such as a window, a row lock or a recursive union. No rule moves
+ * anything across it, and it keeps all columns of its inputs.
+ */
+public final class OperatorRel extends AbstractRelNode {
+    private final List<RelNode> inputs;
+    private final List<Expr> expressions;
+    private final boolean streaming;
+    private final Function<List<Plan>, Plan> implementation;
+
+    /**
+     * Creates a node.
+     *
+     * @param expressions the expressions that the operator evaluates, which may hold subqueries and outer references
+     * @param streaming whether the operator reads only about as many rows as its consumer does
+     */
+    public OperatorRel(
+            RelOptCluster cluster,
+            List<RelNode> inputs,
+            RelDataType rowType,
+            List<Expr> expressions,
+            boolean streaming,
+            Function<List<Plan>, Plan> implementation) {
+        super(cluster, cluster.traitSetOf(Convention.NONE));
+        this.inputs = new ArrayList<>(inputs);
+        this.rowType = rowType;
+        this.expressions = expressions;
+        this.streaming = streaming;
+        this.implementation = implementation;
+    }
+
+    public static OperatorRel leaf(RelOptCluster cluster, Plan plan, List<Expr> expressions) {
+        return new OperatorRel(
+                cluster, List.of(), TypeMapping.rowType(plan.outputTypes()), expressions, false, inputs -> plan);
+    }
+
+    /** Creates a node that reads its whole input. */
+    public static OperatorRel blocking(
+            RelNode input, List<SqlType> types, List<Expr> expressions, UnaryOperator<Plan> operator) {
+        return new OperatorRel(
+                input.getCluster(),
+                List.of(input),
+                TypeMapping.rowType(types),
+                expressions,
+                false,
+                inputs -> operator.apply(inputs.get(0)));
+    }
+
+    /** Creates a node that passes on some of its input rows as it reads them. */
+    public static OperatorRel streaming(RelNode input, UnaryOperator<Plan> operator) {
+        return new OperatorRel(
+                input.getCluster(),
+                List.of(input),
+                input.getRowType(),
+                List.of(),
+                true,
+                inputs -> operator.apply(inputs.get(0)));
+    }
+
+    public List<Expr> expressions() {
+        return expressions;
+    }
+
+    public boolean isStreaming() {
+        return streaming;
+    }
+
+    public Plan implement(List<Plan> inputPlans) {
+        return implementation.apply(inputPlans);
+    }
+
+    @Override
+    public List<RelNode> getInputs() {
+        return inputs;
+    }
+
+    @Override
+    public void replaceInput(int ordinal, RelNode input) {
+        inputs.set(ordinal, input);
+        recomputeDigest();
+    }
+
+    @Override
+    public RelNode copy(RelTraitSet traits, List<RelNode> newInputs) {
+        return new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
+    }
+
+    @Override
+    public RelWriter explainTerms(RelWriter writer) {
+        inputs.forEach(input -> writer.input("input", input));
+        return writer.item("operator", implementation);
+    }
+}

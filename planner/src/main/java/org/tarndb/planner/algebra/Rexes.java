@@ -1,0 +1,180 @@
+package org.tarndb.planner.algebra;
+
+import com.google.common.collect.BiMap;
+import com.google.common.collect.ImmutableBiMap;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+import java.util.function.Supplier;
+import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.plan.Strong;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rex.RexLiteral;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlSpecialOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * Lossless conversion between Tarn's expressions and Calcite's. Logical operators and comparisons become Calcite's own
+ * operators, which its rules understand. Every other node becomes a call of an opaque operator.
+ */
+public final class Rexes {
+    /** The expression factory for all statements. It has no mutable state. */
+    public static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY) {
+        /** Calcite creates this literal for each statement, which involves a slow check of the character set. */
+        private final RexLiteral placeholder = super.makeLiteral("?");
+
+        @Override
+        public RexLiteral makeLiteral(String text) {
+            return text.equals("?") ? placeholder : super.makeLiteral(text);
+        }
+    };
+
+    private static final BiMap<Intrinsic, SqlOperator> STANDARD = ImmutableBiMap.<Intrinsic, SqlOperator>builder()
+            .put(Intrinsic.EQUAL, SqlStdOperatorTable.EQUALS)
+            .put(Intrinsic.NOT_EQUAL, SqlStdOperatorTable.NOT_EQUALS)
+            .put(Intrinsic.LESS, SqlStdOperatorTable.LESS_THAN)
+            .put(Intrinsic.LESS_OR_EQUAL, SqlStdOperatorTable.LESS_THAN_OR_EQUAL)
+            .put(Intrinsic.GREATER, SqlStdOperatorTable.GREATER_THAN)
+            .put(Intrinsic.GREATER_OR_EQUAL, SqlStdOperatorTable.GREATER_THAN_OR_EQUAL)
+            .put(Intrinsic.IS_DISTINCT_FROM, SqlStdOperatorTable.IS_DISTINCT_FROM)
+            .put(Intrinsic.IS_NOT_DISTINCT_FROM, SqlStdOperatorTable.IS_NOT_DISTINCT_FROM)
+            .put(Intrinsic.NOT, SqlStdOperatorTable.NOT)
+            .put(Intrinsic.IS_NULL, SqlStdOperatorTable.IS_NULL)
+            .put(Intrinsic.IS_NOT_NULL, SqlStdOperatorTable.IS_NOT_NULL)
+            .put(Intrinsic.IS_NOT_FALSE, SqlStdOperatorTable.IS_NOT_FALSE)
+            .build();
+
+    private Rexes() {}
+
+    public static List<RexNode> toRex(List<Expr> exprs) {
+        List<RexNode> nodes = new ArrayList<>();
+        for (Expr expr : exprs) {
+            nodes.add(toRex(expr));
+        }
+        return nodes;
+    }
+
+    public static RexNode toRex(Expr expr) {
+        RelDataType type = TypeMapping.toCalcite(expr.type());
+        return expr instanceof ColumnRef column
+                ? new RexInputRef(column.index(), type)
+                : BUILDER.makeCall(type, operator(expr), toRex(Exprs.children(expr)));
+    }
+
+    private static SqlOperator operator(Expr expr) {
+        if (expr instanceof Logical logical) {
+            return logical.kind() == Logical.Kind.AND ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR;
+        }
+        SqlOperator standard = expr instanceof Call call && call.function() instanceof Intrinsic intrinsic
+                ? STANDARD.get(intrinsic)
+                : null;
+        return standard != null
+                ? standard
+                : new OpaqueOperator(Exprs.mapChildren(expr, child -> new ColumnRef(0, child.type(), true)));
+    }
+
+    public static List<Expr> toExpr(List<RexNode> nodes) {
+        List<Expr> exprs = new ArrayList<>();
+        for (RexNode node : nodes) {
+            exprs.add(toExpr(node));
+        }
+        return exprs;
+    }
+
+    /** Converts expressions, mapping each Calcite field index to a column of the input plan. */
+    public static List<Expr> toExpr(List<RexNode> nodes, IntUnaryOperator columns) {
+        return toExpr(nodes).stream()
+                .map(expr -> Exprs.remapColumns(expr, columns))
+                .toList();
+    }
+
+    public static Expr toExpr(RexNode node) {
+        if (node instanceof RexInputRef input) {
+            return new ColumnRef(input.getIndex(), TypeMapping.fromCalcite(node.getType()), true);
+        }
+        if (node instanceof RexLiteral literal) {
+            return new Literal(SqlType.BOOLEAN, literal.getValueAs(Boolean.class));
+        }
+        RexCall call = (RexCall) node;
+        List<Expr> operands = toExpr(call.getOperands());
+        if (call.getOperator() instanceof OpaqueOperator opaque) {
+            Iterator<Expr> remaining = operands.iterator();
+            return Exprs.mapChildren(opaque.template, placeholder -> remaining.next());
+        }
+        return switch (call.getKind()) {
+            case AND -> Logical.and(operands);
+            case OR -> Logical.or(operands);
+            default ->
+                Call.of(
+                        Objects.requireNonNull(STANDARD.inverse().get(call.getOperator()), call::toString),
+                        SqlType.BOOLEAN,
+                        operands);
+        };
+    }
+
+    public static ImmutableBitSet inputFields(List<RexNode> nodes) {
+        return RelOptUtil.InputFinder.bits(nodes, null);
+    }
+
+    /** An operator that holds an expression node whose children are placeholders for the operands. */
+    private static final class OpaqueOperator extends SqlSpecialOperator {
+        private final Expr template;
+        private final boolean deterministic;
+
+        OpaqueOperator(Expr template) {
+            super(
+                    template instanceof Call call ? call.function().sqlName() : template.toString(),
+                    SqlKind.OTHER_FUNCTION,
+                    0,
+                    true,
+                    binding -> TypeMapping.toCalcite(template.type()),
+                    null,
+                    null);
+            this.template = template;
+            this.deterministic = !Exprs.isVolatile(template);
+        }
+
+        @Override
+        public boolean isDeterministic() {
+            return deterministic;
+        }
+
+        /** Tells Calcite which conditions reject NULLs, so that it can turn outer joins into inner joins. */
+        @Override
+        public Supplier<Strong.Policy> getStrongPolicyInference() {
+            boolean strict = template instanceof Call call
+                    ? call.function().nullPolicy().isStrict()
+                    : template instanceof CastExpr;
+            return () -> strict ? Strong.Policy.ANY : Strong.Policy.AS_IS;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof OpaqueOperator that && template.equals(that.template);
+        }
+
+        @Override
+        public int hashCode() {
+            return getName().hashCode();
+        }
+    }
+}

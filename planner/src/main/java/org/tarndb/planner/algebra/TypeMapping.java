@@ -1,0 +1,108 @@
+package org.tarndb.planner.algebra;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rel.type.RelDataTypeImpl;
+import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
+import org.apache.calcite.sql.type.SqlTypeMappingRule;
+import org.apache.calcite.sql.type.SqlTypeName;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+
+/**
+ * Conversion between Tarn's SQL types and Calcite's types. The binder has made all type decisions, so every type except
+ * BOOLEAN is opaque to Calcite. All types are nullable, which spares Calcite's rules from casts around outer joins.
+ */
+public final class TypeMapping {
+    /** The type factory for all statements. Thread-safe. */
+    public static final RelDataTypeFactory FACTORY = new SqlTypeFactoryImpl(RelDataTypeSystem.DEFAULT) {
+        @Override
+        public RelDataType leastRestrictive(List<RelDataType> types, SqlTypeMappingRule rule) {
+            return types.get(0); // The inputs of a set operation already have the same types.
+        }
+    };
+
+    private static final RelDataType BOOLEAN =
+            FACTORY.createTypeWithNullability(FACTORY.createSqlType(SqlTypeName.BOOLEAN), true);
+    /** Calcite compares types by identity. */
+    private static final Cache<Object, RelDataType> OPAQUE =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+    private TypeMapping() {}
+
+    public static RelDataType toCalcite(SqlType type) {
+        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(identity(type), unused -> new OpaqueType(type));
+    }
+
+    /** Returns a cache key. Enum types are equal by ID, but their labels differ between catalog versions and databases. */
+    private static Object identity(SqlType type) {
+        return switch (type.kind()) {
+            case ENUM -> List.of(type, type.enumDef());
+            case ARRAY -> List.of(type, identity(type.element()));
+            case ROW ->
+                List.of(
+                        type,
+                        type.fields().stream()
+                                .map(field -> identity(field.type()))
+                                .toList());
+            default -> type;
+        };
+    }
+
+    public static SqlType fromCalcite(RelDataType type) {
+        return type.getSqlTypeName() == SqlTypeName.BOOLEAN ? SqlType.BOOLEAN : ((OpaqueType) type).type;
+    }
+
+    public static RelDataType rowType(List<SqlType> types) {
+        return structType(types.stream().map(TypeMapping::toCalcite).toList());
+    }
+
+    /** Returns the row type of a projection. */
+    public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
+        return structType(RexUtil.types(nodes));
+    }
+
+    private static RelDataType structType(List<RelDataType> types) {
+        List<String> names = new ArrayList<>(types.size());
+        for (int i = 0; i < types.size(); i++) {
+            names.add("$" + i);
+        }
+        return FACTORY.createStructType(types, names);
+    }
+
+    private static final class OpaqueType extends RelDataTypeImpl {
+        private static final AtomicLong NEXT_ID = new AtomicLong();
+
+        private final SqlType type;
+        /** Distinguishes types of the same name in different databases. */
+        private final long id = NEXT_ID.getAndIncrement();
+
+        OpaqueType(SqlType type) {
+            this.type = type;
+            computeDigest();
+        }
+
+        @Override
+        protected void generateTypeString(StringBuilder text, boolean withDetail) {
+            text.append(type).append('#').append(id);
+        }
+
+        @Override
+        public SqlTypeName getSqlTypeName() {
+            return SqlTypeName.OTHER;
+        }
+
+        @Override
+        public boolean isNullable() {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,26 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.Cancellation;
+
+/**
+ * The initialization of Calcite. Its static initializers depend on each other in cycles, so they could deadlock if two
+ * threads ran them concurrently. The initialization lock of this class prevents that.
+ */
+public final class CalciteLoader {
+    static {
+        RelNode row = OperatorRel.leaf(Rels.newCluster(), ValuesScan.of(List.of(List.of()), List.of()), List.of());
+        LogicalRules.apply(Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE)), Cancellation.never());
+    }
+
+    private CalciteLoader() {}
+
+    /** Returns when Calcite has been initialized. Must be called before any other use of Calcite. */
+    public static void load() {}
+}

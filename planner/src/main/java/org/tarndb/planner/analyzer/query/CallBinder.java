@@ -1,0 +1,143 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The binder for calls of functions that are not scalar. */
+final class CallBinder {
+    private final QueryScope scope;
+    private final BindContext context;
+
+    CallBinder(QueryScope scope) {
+        this.scope = scope;
+        this.context = scope.environment().context();
+    }
+
+    BoundCall bind(FunctionCall node, CallKind kind) {
+        ExpressionBinder binder = argumentScope(kind).binder();
+        List<Expr> arguments = binder.bindOperands(node.arguments());
+        if (kind == CallKind.GROUPING) {
+            BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
+            return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, 0);
+        }
+        int directArgumentCount = arguments.size();
+        node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
+        ResolvedCall function = context.resolve(context.functionName(node), arguments, List.of());
+        checkClauses(node, function.definition().kind());
+        // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
+        boolean hypothetical = directArgumentCount > 0
+                && !node.withinGroup().isEmpty()
+                && BuiltinFunctions.REGISTRY.hasKind(node.name().toString(), FunctionDefinition.Kind.WINDOW);
+        List<Expr> typed = hypothetical
+                ? unifyHypothetical(arguments, node)
+                : context.coercer().coerce(arguments, function.argumentTypes());
+        List<OrderKey> order = new ArrayList<>();
+        node.withinGroup().forEach(item -> order.add(sortKey(typed.get(directArgumentCount + order.size()), item)));
+        node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
+        if (node.distinct()) {
+            checkDistinct(node, arguments, order);
+        }
+        Expr filter = node.filter() == null
+                ? null
+                : argumentScope(kind)
+                        .restrict("FILTER", CallKind.AGGREGATE)
+                        .binder()
+                        .bindCondition(node.filter());
+        BoundWindow window = node.over() == null
+                ? null
+                : Objects.requireNonNull(scope.calls()).windows().bind(node.over());
+        return new BoundCall(
+                kind,
+                function,
+                typed.subList(0, directArgumentCount),
+                node.distinct(),
+                order,
+                filter,
+                window,
+                node.nullTreatment() == FunctionCall.NullTreatment.IGNORE,
+                0);
+    }
+
+    private QueryScope argumentScope(CallKind kind) {
+        return switch (kind) {
+            case AGGREGATE, GROUPING -> scope.restrict(CallKind.AGGREGATE_ARGUMENTS);
+            case WINDOW -> scope.restrict("the arguments of a window function", CallKind.AGGREGATE, CallKind.GROUPING);
+            case SET_RETURNING -> scope;
+        };
+    }
+
+    private OrderKey sortKey(Expr key, SortItem item) {
+        return OrderKey.of(context.coercer().comparable(key, item), item);
+    }
+
+    /** Gives each value of a hypothetical row the same type as the sort key that it is compared with. */
+    private List<Expr> unifyHypothetical(List<Expr> arguments, FunctionCall node) {
+        int keys = node.withinGroup().size();
+        if (arguments.size() != 2 * keys) {
+            throw errorAt(
+                    node,
+                    ErrorCode.UNDEFINED_FUNCTION,
+                    "function " + node.name() + " needs one argument for each sort key");
+        }
+        List<Expr> unified = new ArrayList<>(arguments);
+        for (int i = 0; i < keys; i++) {
+            List<Expr> pair =
+                    context.coercer().unify("WITHIN GROUP", List.of(arguments.get(keys + i), arguments.get(i)));
+            unified.set(keys + i, pair.get(0));
+            unified.set(i, pair.get(1));
+        }
+        return unified;
+    }
+
+    private void checkDistinct(FunctionCall node, List<Expr> arguments, List<OrderKey> order) {
+        List<Expr> compared = arguments.stream()
+                .map(argument -> context.coercer().comparable(argument, node))
+                .toList();
+        if (!compared.containsAll(OrderKey.exprs(order))) {
+            throw errorAt(
+                    node,
+                    ErrorCode.INVALID_COLUMN_REFERENCE,
+                    "in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list");
+        }
+    }
+
+    private static void checkClauses(FunctionCall node, FunctionDefinition.Kind kind) {
+        boolean orderedSet = kind == FunctionDefinition.Kind.ORDERED_SET_AGGREGATE;
+        if (orderedSet == node.withinGroup().isEmpty()) {
+            throw wrongKind(node, orderedSet ? "requires WITHIN GROUP" : "is not an ordered-set aggregate");
+        }
+        if (kind == FunctionDefinition.Kind.AGGREGATE && node.arguments().isEmpty() && !node.star()) {
+            throw wrongKind(node, "must be called with * or an argument");
+        }
+        if (node.over() == null) {
+            if (kind == FunctionDefinition.Kind.SET_RETURNING) {
+                CallKind.rejectAggregateClauses(node);
+            }
+        } else if (kind == FunctionDefinition.Kind.SCALAR || kind == FunctionDefinition.Kind.SET_RETURNING) {
+            throw wrongKind(node, "is not a window function or an aggregate function");
+        } else if (orderedSet || !node.orderBy().isEmpty()) {
+            throw StatementErrors.unsupported("OVER with an ordered aggregate", node);
+        } else if (kind == FunctionDefinition.Kind.WINDOW && (node.filter() != null || node.distinct())) {
+            throw StatementErrors.unsupported("FILTER or DISTINCT with a non-aggregate window function", node);
+        }
+    }
+
+    private static TarnException wrongKind(FunctionCall node, String problem) {
+        return errorAt(node, ErrorCode.WRONG_OBJECT_TYPE, "function " + node.name() + " " + problem);
+    }
+}

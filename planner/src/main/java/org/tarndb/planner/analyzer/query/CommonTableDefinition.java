@@ -1,0 +1,273 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.ModifyingQuery;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
+import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.SetOperation;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.setop.RecursiveUnion;
+import org.tarndb.planner.exec.setop.WorkTableScan;
+import org.tarndb.planner.exec.subquery.CteScan;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
+ * side effects, and is materialized otherwise. Materialized rows last for the whole execution, so one that
+ * depends on an outer row or a work table is inlined, or, if it has side effects, discarded for each outer row.
+ */
+final class CommonTableDefinition {
+    private static final double WORK_TABLE_ROWS = 10;
+    private static final double ESTIMATED_ITERATIONS = 10;
+
+    private final CommonTable node;
+    private final Environment environment;
+    private final boolean mayRecurse;
+    private final SubPlan subPlan;
+    private boolean started;
+    private @Nullable AnalyzedQuery result;
+    /** The rows of the previous iteration, or null outside the recursive term. */
+    private @Nullable AnalyzedQuery workTable;
+
+    private boolean recursive;
+    private boolean correlated;
+    private boolean materialized;
+    private boolean hasSideEffects;
+    private int reads;
+
+    private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
+        this.node = node;
+        this.environment = environment;
+        this.mayRecurse = mayRecurse;
+        this.subPlan = new SubPlan(node.name().text());
+    }
+
+    /** Analyzes a WITH clause and returns the environment in which its tables are visible. */
+    static Environment declare(With with, Environment outside) {
+        Map<String, CommonTableDefinition> visible = new HashMap<>(outside.commonTables());
+        Environment inside = outside.withCommonTables(visible);
+        Map<String, CommonTableDefinition> declared = new LinkedHashMap<>();
+        for (CommonTable table : with.tables()) {
+            if (declared.put(table.name().text(), new CommonTableDefinition(table, inside, with.recursive())) != null) {
+                throw errorAt(
+                        table,
+                        ErrorCode.DUPLICATE_ALIAS,
+                        "WITH query name \"" + table.name() + "\" specified more than once");
+            }
+        }
+        if (with.recursive()) {
+            visible.putAll(declared);
+        }
+        declared.forEach((name, table) -> {
+            table.analyze();
+            visible.put(name, table);
+        });
+        return inside;
+    }
+
+    /** Makes each run of a query evaluate the correlated, materialized tables of its WITH clause again. */
+    static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
+        List<CommonTableDefinition> tables = inside.commonTables().values().stream()
+                .filter(table -> table.correlated
+                        && table.reads > 0
+                        && !table.isInlined()
+                        && !outside.commonTables().containsValue(table))
+                .toList();
+        if (tables.isEmpty()) {
+            return query;
+        }
+        List<Expr> expressions = new ArrayList<>();
+        tables.forEach(table -> collectExpressions(table.rel(), expressions));
+        List<SubPlan> subPlans =
+                tables.stream().map(CommonTableDefinition::subPlan).toList();
+        RelNode input = query.input();
+        return new AnalyzedQuery(
+                new OperatorRel(
+                        input.getCluster(),
+                        List.of(input),
+                        input.getRowType(),
+                        expressions,
+                        true,
+                        plans -> new CteScan.Scope(plans.get(0), subPlans)),
+                query.columns());
+    }
+
+    private static void collectExpressions(RelNode rel, List<Expr> expressions) {
+        expressions.addAll(Rels.expressions(rel));
+        rel.getInputs().forEach(input -> collectExpressions(input, expressions));
+    }
+
+    RelNode rel() {
+        return Objects.requireNonNull(result).input();
+    }
+
+    SubPlan subPlan() {
+        return subPlan;
+    }
+
+    boolean isInlined() {
+        // A data-modifying statement has a subplan of its own.
+        return (correlated && !hasSideEffects)
+                || node.query() instanceof ModifyingQuery
+                || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized())));
+    }
+
+    /** Returns the rows for a reference in FROM. */
+    AnalyzedQuery read(NamedTable reference, Environment reader) {
+        analyze();
+        if (result == null) {
+            return readWorkTable(reference, reader);
+        }
+        if (node.query() instanceof ModifyingQuery && result.columns().isEmpty()) {
+            throw errorAt(
+                    reference,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "WITH query \"" + node.name() + "\" does not have a RETURNING clause");
+        }
+        reads++;
+        materialized |= recursive && reader.outer() != environment.outer();
+        if (correlated) {
+            markDependents(reader);
+        }
+        return new AnalyzedQuery(environment.compilation().scan(this), result.columns());
+    }
+
+    private AnalyzedQuery readWorkTable(NamedTable reference, Environment reader) {
+        if (!reader.defining().contains(this)) {
+            throw StatementErrors.unsupported("mutual recursion between WITH items", reference);
+        }
+        if (workTable == null
+                && node.query() instanceof QueryExpression query
+                && query.with() == null
+                && query.body() instanceof SetOperation) {
+            throw StatementErrors.unsupported("ORDER BY or LIMIT in a recursive query", query);
+        }
+        if (workTable == null) {
+            throw invalidReference(reference, "outside the second operand of UNION");
+        }
+        if (recursive || reader.recursionBarrier() != null) {
+            throw invalidReference(reference, recursive ? "more than once" : "within " + reader.recursionBarrier());
+        }
+        recursive = true;
+        markDependents(reader);
+        return workTable;
+    }
+
+    private TarnException invalidReference(NamedTable reference, String place) {
+        return errorAt(
+                reference,
+                ErrorCode.INVALID_RECURSION,
+                "recursive reference to query \"" + node.name() + "\" must not appear " + place);
+    }
+
+    /** Prevents the subqueries and common tables between this definition and a reader from caching their results. */
+    private void markDependents(Environment reader) {
+        for (OuterRow row = reader.outer(); row != null && row != environment.outer(); row = row.parent()) {
+            row.addHiddenInput();
+        }
+        for (CommonTableDefinition table : reader.defining()) {
+            table.correlated |= table != this && !environment.defining().contains(table);
+        }
+    }
+
+    private void analyze() {
+        if (started) {
+            return;
+        }
+        started = true;
+        int outerUses = outerUses();
+        int sideEffects = environment.context().sideEffects();
+        Environment outside = environment.inDefinitionOf(this);
+        Environment inner = outside;
+        Query body = node.query();
+        if (body instanceof QueryExpression query
+                && query.with() != null
+                && query.orderBy().isEmpty()
+                && query.limit() == null
+                && query.locks().isEmpty()) {
+            inner = declare(query.with(), inner);
+            body = query.body();
+        }
+        AnalyzedQuery query =
+                mayRecurse && body instanceof SetOperation union && union.operator() == SetOperation.Operator.UNION
+                        ? analyzeUnion(union, inner)
+                        : new QueryAnalyzer(inner).analyzeTyped(body);
+        result = AnalyzedQuery.of(
+                scope(query, outside, inner).toRel(environment.subqueries()),
+                OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));
+        correlated |= outerUses() != outerUses;
+        hasSideEffects = environment.context().sideEffects() != sideEffects;
+        materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
+    }
+
+    private int outerUses() {
+        return environment.outer() == null ? 0 : environment.outer().uses();
+    }
+
+    private AnalyzedQuery analyzeUnion(SetOperation union, Environment inner) {
+        QueryCompilation compilation = environment.compilation();
+        AnalyzedQuery seed = new QueryAnalyzer(inner).analyze(union.left());
+        List<ResultColumn> columns = RowScope.rename(seed.columns(), node.columns()).stream()
+                .map(column -> ResultColumn.of(
+                        column.label(),
+                        Coercer.isUnknown(column.expr())
+                                ? SqlType.TEXT
+                                : column.expr().type()))
+                .toList();
+        List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
+        int id = compilation.newWorkTableId();
+        workTable = AnalyzedQuery.of(
+                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of()),
+                columns);
+        AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
+        AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed, step));
+        if (!recursive) {
+            return combined;
+        }
+        RelNode both = combined.input();
+        if (!Rels.types(both).equals(types)) {
+            throw errorAt(
+                            node,
+                            ErrorCode.DATATYPE_MISMATCH,
+                            "recursive query \"" + node.name() + "\" has types " + types
+                                    + " in non-recursive term but types " + Rels.types(both) + " overall")
+                    .withHint("Cast the output of the non-recursive term to the correct type.");
+        }
+        return AnalyzedQuery.of(
+                new OperatorRel(
+                        compilation.cluster(),
+                        both.getInputs(),
+                        both.getRowType(),
+                        List.of(),
+                        false,
+                        plans -> new RecursiveUnion(
+                                plans.get(0),
+                                plans.get(1),
+                                id,
+                                !union.all(),
+                                plans.get(0).estimatedRows() + plans.get(1).estimatedRows() * ESTIMATED_ITERATIONS)),
+                columns);
+    }
+}

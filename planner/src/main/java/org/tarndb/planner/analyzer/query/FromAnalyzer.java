@@ -1,0 +1,276 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.query.DerivedTable;
+import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.query.TableReferenceVisitor;
+import org.tarndb.planner.algebra.AsOfVersion;
+import org.tarndb.planner.algebra.CatalogTable;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+
+/**
+ * The analyzer for the items of a FROM clause.
+ *
+ * @param lateral the environment of a LATERAL item, in which the items to its left are outer rows
+ */
+record FromAnalyzer(Environment environment, Environment lateral) implements TableReferenceVisitor<FromItem> {
+    private static final double SYSTEM_VIEW_ROWS = 100;
+
+    /** Analyzes a FROM list. An empty list has one row without columns. */
+    FromItem analyze(List<TableReference> items) {
+        return items.stream()
+                .reduce((left, right) ->
+                        new Join(Join.Type.CROSS, false, left, right, null, List.of(), right.position()))
+                .map(this::analyze)
+                .orElseGet(() ->
+                        new FromItem(environment.compilation().values(List.of(List.of())), new RowScope(), false));
+    }
+
+    private FromItem analyze(TableReference item) {
+        environment.context().enter();
+        try {
+            return item.accept(this);
+        } finally {
+            environment.context().exit();
+        }
+    }
+
+    @Override
+    public FromItem visitNamedTable(NamedTable node) {
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        CommonTableDefinition common = node.name().isSimple() && node.asOf() == null
+                ? environment.commonTables().get(node.name().last().text())
+                : null;
+        if (common != null) {
+            FromItem item = FromItem.of(common.read(node, environment), alias, null, node, environment);
+            return new FromItem(item.rel(), item.row(), environment.defining().contains(common));
+        }
+        QueryCompilation compilation = environment.compilation();
+        AsOfVersion version = node.asOf() == null ? null : compilation.version(node.asOf());
+        NameResolver current = environment.context().names();
+        NameResolver names =
+                version == null ? current : new NameResolver(version.view().catalog(), current.path());
+        ObjectName name = names.resolve(node.name());
+        environment.context().references().add(node, name);
+        VirtualTable system = compilation.sources().findSystemView(name);
+        if (system != null) {
+            return FromItem.of(
+                    systemView(version == null ? system : system.asOf(version), name),
+                    alias,
+                    name.schema(),
+                    node,
+                    environment);
+        }
+        SchemaObject relation = names.requireRelation(node.name());
+        PrivilegeCollector privileges = environment.context().privileges();
+        privileges.addScan(node, Objects.requireNonNull(names.find(node.name())));
+        if (relation instanceof TableDef table) {
+            return new FromItem(compilation.scan(new CatalogTable(table, version)), RowScope.of(node, table), false);
+        }
+        if (version != null) {
+            throw StatementErrors.unsupported("AS OF on a view", node);
+        }
+        return FromItem.of(
+                privileges.inView(relation, () -> expand((ViewDef) relation)),
+                alias,
+                node.alias() == null ? name.schema() : null,
+                node,
+                (ViewDef) relation,
+                environment);
+    }
+
+    private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
+        return AnalyzedQuery.of(
+                OperatorRel.leaf(environment.compilation().cluster(), view.scan(SYSTEM_VIEW_ROWS), List.of()),
+                view.columns().stream()
+                        .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
+                        .toList());
+    }
+
+    private AnalyzedQuery expand(ViewDef view) {
+        Query definition = (Query) new SqlParser().parse(view.sql());
+        AnalyzedQuery query = environment
+                .context()
+                .inStoredSql(
+                        () -> new QueryAnalyzer(Environment.root(environment.compilation())).analyzeTyped(definition));
+        List<OutputColumn> columns = new ArrayList<>();
+        for (ColumnDef column : view.columns()) {
+            Expr value = query.columns().get(columns.size()).expr();
+            columns.add(new OutputColumn(
+                    value,
+                    new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())));
+        }
+        return new AnalyzedQuery(query.input(), columns);
+    }
+
+    @Override
+    public FromItem visitDerivedTable(DerivedTable node) {
+        return FromItem.of(
+                new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query()),
+                node.alias(),
+                null,
+                node,
+                environment);
+    }
+
+    @Override
+    public FromItem visitTableFunction(TableFunction node) {
+        return FromItem.of(
+                new TableFunctionAnalyzer(lateral, node).analyze(),
+                FromItem.alias(node.alias(), node.name()),
+                null,
+                node,
+                environment);
+    }
+
+    @Override
+    public FromItem visitJoin(Join node) {
+        JoinRelType type = node.type() == Join.Type.CROSS
+                ? JoinRelType.INNER
+                : JoinRelType.valueOf(node.type().name());
+        FromItem left = side(lateral, type.generatesNullsOnLeft()).analyze(node.left());
+        OuterRow leftRow =
+                new OuterRow(new QueryScope(lateral, left.row(), "the FROM clause of their own query level"), true);
+        FromItem right =
+                side(lateral.withOuter(leftRow), type.generatesNullsOnRight()).analyze(node.right());
+        environment.compilation().countRelation();
+
+        RowScope row = new RowScope();
+        List<OutputColumn> leftColumns = row.append(left.row(), type.generatesNullsOnLeft());
+        List<OutputColumn> rightColumns = row.append(right.row(), type.generatesNullsOnRight());
+        BindContext.checkLimit(row.width(), BindContext.MAX_COLUMNS, "columns in a join");
+        Expr condition = node.on() != null
+                ? environment.binder(row, "JOIN conditions").bindCondition(node.on())
+                : mergeColumns(node, row, leftColumns, rightColumns);
+        if (!leftRow.values().isEmpty() && type.generatesNullsOnLeft()) {
+            throw errorAt(
+                    node,
+                    ErrorCode.INVALID_COLUMN_REFERENCE,
+                    "the join type must be INNER or LEFT for a LATERAL reference");
+        }
+        int leftWidth = left.row().width();
+        row.addCondition(
+                switch (type) {
+                    case LEFT -> new Recheck.Condition(condition, leftWidth, row.width());
+                    case RIGHT -> new Recheck.Condition(condition, 0, leftWidth);
+                    default -> Recheck.Condition.rejecting(condition);
+                });
+        return new FromItem(
+                join(left.rel(), right.rel(), leftRow, condition, type),
+                row,
+                left.readsWorkTable() || right.readsWorkTable());
+    }
+
+    private FromAnalyzer side(Environment sideLateral, boolean nullExtended) {
+        return nullExtended
+                ? new FromAnalyzer(
+                        environment.withRecursionBarrier("an outer join"),
+                        sideLateral.withRecursionBarrier("an outer join"))
+                : new FromAnalyzer(environment, sideLateral);
+    }
+
+    private RelNode join(RelNode left, RelNode right, OuterRow leftRow, Expr condition, JoinRelType type) {
+        boolean correlated = !leftRow.values().isEmpty();
+        if (type == JoinRelType.INNER && (correlated || Exprs.isVolatile(condition) || Subqueries.occurIn(condition))) {
+            return environment.subqueries().filter(leftRow.join(left, right, type), condition);
+        }
+        if (!correlated) {
+            return Rels.join(left, right, condition, type);
+        }
+        int leftWidth = Rels.width(left);
+        Expr filter = Exprs.replaceColumns(
+                condition,
+                column -> column.index() < leftWidth
+                        ? leftRow.capture(column)
+                        : Exprs.remapColumns(column, index -> index - leftWidth));
+        return leftRow.join(left, Rels.filter(right, filter), type);
+    }
+
+    /** Merges the columns of a USING or NATURAL join in its scope, and returns the join condition. */
+    private Expr mergeColumns(
+            Join node, RowScope row, List<OutputColumn> leftColumns, List<OutputColumn> rightColumns) {
+        BindContext context = environment.context();
+        Set<String> seen = new HashSet<>();
+        List<Expr> equalities = new ArrayList<>();
+        for (Identifier name : node.natural() ? commonNames(leftColumns, rightColumns, node) : node.using()) {
+            if (!seen.add(name.text())) {
+                throw errorAt(
+                        name,
+                        ErrorCode.DUPLICATE_COLUMN,
+                        "column name \"" + name + "\" appears more than once in USING clause");
+            }
+            OutputColumn left = usingColumn(leftColumns, name, "left");
+            OutputColumn right = usingColumn(rightColumns, name, "right");
+            List<Expr> pair = List.of(left.expr(), right.expr());
+            Expr equality = context.call("=", pair);
+            List<Expr> unified = context.coercer().unify("JOIN/USING", pair);
+            OutputColumn merged = switch (node.type()) {
+                case FULL ->
+                    OutputColumn.of(
+                            name.text(), new Coalesce(unified, unified.get(0).type()));
+                case RIGHT -> right.withExpr(unified.get(1));
+                default -> left.withExpr(unified.get(0));
+            };
+            row.merge(left, right, merged, equalities.size());
+            equalities.add(equality);
+        }
+        return Logical.and(equalities);
+    }
+
+    private static List<Identifier> commonNames(List<OutputColumn> left, List<OutputColumn> right, Join node) {
+        Set<String> rightNames = right.stream().map(OutputColumn::label).collect(Collectors.toSet());
+        return left.stream()
+                .map(OutputColumn::label)
+                .filter(rightNames::contains)
+                .map(name -> new Identifier(name, true, node.position()))
+                .toList();
+    }
+
+    private OutputColumn usingColumn(List<OutputColumn> columns, Identifier name, String side) {
+        OutputColumn column = RowScope.find(columns, name);
+        if (column == null) {
+            throw errorAt(
+                    name,
+                    ErrorCode.UNDEFINED_COLUMN,
+                    "column \"" + name + "\" specified in USING clause does not exist in " + side + " table");
+        }
+        environment.context().references().add(column.column());
+        return column;
+    }
+}

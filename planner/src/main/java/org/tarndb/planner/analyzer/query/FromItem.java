@@ -1,0 +1,60 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * An analyzed item of a FROM clause, or a join of such items.
+ *
+ * @param row the names of the columns of {@code rel}
+ * @param readsWorkTable whether the item is, or joins, the self-reference of a recursive query
+ */
+record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
+    /** Creates an item other than a base table. {@code schema} may qualify its name. */
+    static FromItem of(
+            AnalyzedQuery query,
+            @Nullable TableAlias alias,
+            @Nullable String schema,
+            @Nullable TableReference source,
+            Environment environment) {
+        return of(query, alias, schema, source, null, environment);
+    }
+
+    /** Creates an item whose whole-row value has the field names of {@code view}, unless that is null. */
+    static FromItem of(
+            AnalyzedQuery query,
+            @Nullable TableAlias alias,
+            @Nullable String schema,
+            @Nullable TableReference source,
+            @Nullable ViewDef view,
+            Environment environment) {
+        List<OutputColumn> columns = RowScope.rename(
+                OutputColumn.references(OutputColumn.columns(query.columns()), 0),
+                alias == null ? List.of() : alias.columns());
+        List<Expr> values = new ArrayList<>(OutputColumn.exprs(query.columns()));
+        values.add(Literal.TRUE);
+        List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
+        Relation relation =
+                new Relation(alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, view);
+        return new FromItem(
+                environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
+    }
+
+    /** Returns an item's alias, which defaults to the last part of its name. */
+    static TableAlias alias(@Nullable TableAlias alias, QualifiedName name) {
+        return alias != null ? alias : new TableAlias(name.last(), List.of(), name.position());
+    }
+}

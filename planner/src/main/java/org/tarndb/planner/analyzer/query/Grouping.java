@@ -1,0 +1,159 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.GroupingElement;
+import org.tarndb.parser.ast.query.GroupingElement.GroupingSet;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+
+/**
+ * A bound GROUP BY clause.
+ *
+ * @param keys the distinct grouping expressions
+ * @param sets the grouping sets, as indexes into {@code keys}. A repeated set produces its rows again.
+ */
+record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
+    /** The grouping of a query that has aggregates but no GROUP BY. */
+    static final Grouping ALL_ROWS = new Grouping(List.of(), List.of(ImmutableBitSet.of()));
+
+    private static final int MAX_SETS = 4096;
+
+    static Grouping bind(Select.GroupBy clause, Function<Expression, Expr> binder) {
+        Projection keys = new Projection();
+        Function<GroupingSet, ImmutableBitSet> columns = set -> ImmutableBitSet.of(
+                keys.addAll(set.expressions().stream().map(binder).toList()));
+        List<ImmutableBitSet> sets = ALL_ROWS.sets;
+        for (GroupingElement element : clause.elements()) {
+            sets = product(sets, expand(element, columns));
+        }
+        return new Grouping(
+                keys.expressions(), clause.distinct() ? sets.stream().distinct().toList() : sets);
+    }
+
+    static boolean isConstant(Expr key) {
+        return !Exprs.usesColumns(key) && !Exprs.dependsOnSession(key);
+    }
+
+    /** Returns the expression for a key after grouping. For a constant, it is a cast that no query contains. */
+    static Expr output(Expr key) {
+        return isConstant(key) ? new CastExpr(key, key.type()) : key;
+    }
+
+    /**
+     * Rejects an expression over an outer column that some grouping sets omit. PostgreSQL's result depends on the other
+     * keys.
+     */
+    void rejectOmittedOuterKeys(List<Expr> exprs, Node query) {
+        for (Expr expr : exprs) {
+            if (!keys.contains(expr)) {
+                for (Expr child : Exprs.children(expr)) {
+                    if (child instanceof CorrelationRef && keys.contains(child) && !isAlwaysGrouped(child)) {
+                        throw StatementErrors.unsupported(
+                                "an expression over an outer column in a grouping set", query);
+                    }
+                }
+                rejectOmittedOuterKeys(Exprs.children(expr), query);
+            }
+        }
+    }
+
+    private static List<ImmutableBitSet> expand(
+            GroupingElement element, Function<GroupingSet, ImmutableBitSet> columns) {
+        if (element instanceof GroupingSet set) {
+            return List.of(columns.apply(set));
+        }
+        List<ImmutableBitSet> sets = new ArrayList<>(ALL_ROWS.sets);
+        if (element instanceof GroupingElement.Rollup rollup) {
+            for (GroupingSet set : rollup.sets()) {
+                sets.add(0, sets.get(0).union(columns.apply(set)));
+            }
+        } else if (element instanceof GroupingElement.Cube cube) {
+            for (GroupingSet set : cube.sets()) {
+                sets = product(sets, List.of(columns.apply(set), ImmutableBitSet.of()));
+            }
+        } else {
+            sets.clear();
+            for (GroupingElement nested : ((GroupingElement.GroupingSets) element).elements()) {
+                sets.addAll(expand(nested, columns));
+                BindContext.checkLimit(sets.size(), MAX_SETS, "grouping sets");
+            }
+        }
+        return sets;
+    }
+
+    private static List<ImmutableBitSet> product(List<ImmutableBitSet> left, List<ImmutableBitSet> right) {
+        BindContext.checkLimit((long) left.size() * right.size(), MAX_SETS, "grouping sets");
+        return left.stream().flatMap(first -> right.stream().map(first::union)).toList();
+    }
+
+    /**
+     * Checks that expressions have one value per group. A column of a table whose primary key is grouped has one, and
+     * becomes an additional key of the returned grouping.
+     */
+    Grouping cover(List<Expr> exprs, RowScope row, Node query, References references) {
+        Grouping result = this;
+        for (Expr expr : exprs) {
+            if (!result.keys.contains(expr)) {
+                result = expr instanceof ColumnRef column && column.index() < row.width()
+                        ? result.withDependent(column, row, query, references)
+                        : result.cover(Exprs.children(expr), row, query, references);
+            }
+        }
+        return result;
+    }
+
+    private Grouping withDependent(ColumnRef column, RowScope row, Node query, References references) {
+        Relation relation = row.relations().stream()
+                .filter(item -> item.hidden().contains(column)
+                        || OutputColumn.exprs(item.columns()).contains(column))
+                .findFirst()
+                .orElseThrow();
+        TableDef table = relation.table();
+        if (table == null
+                || !table.hasPrimaryKey()
+                || !table.primaryKey().stream()
+                        .allMatch(ordinal ->
+                                isAlwaysGrouped(relation.columns().get(ordinal).expr()))) {
+            String label = relation.columns().stream()
+                    .filter(item -> item.expr().equals(column))
+                    .map(OutputColumn::label)
+                    .findFirst()
+                    .orElse("*");
+            throw errorAt(
+                    query,
+                    ErrorCode.GROUPING_ERROR,
+                    "column \"" + (relation.name() == null ? "" : relation.name() + ".") + label
+                            + "\" must appear in the GROUP BY clause or be used in an aggregate function");
+        }
+        references.groupedByKey().add(table);
+        return new Grouping(
+                Stream.concat(keys.stream(), Stream.of(column)).toList(),
+                sets.stream().map(set -> set.set(keys.size())).toList());
+    }
+
+    private boolean isAlwaysGrouped(Expr expr) {
+        int key = keys.indexOf(expr);
+        return key >= 0 && sets.stream().allMatch(set -> set.get(key));
+    }
+}

@@ -1,0 +1,29 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.exec.VersionResolver;
+import org.tarndb.planner.optimizer.AccessPaths;
+import org.tarndb.planner.system.InformationSchema;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The data sources that planning consults. The resulting plan retains only table and index definitions from them.
+ *
+ * @param view the read snapshot that supplies row counts
+ * @param versions the resolver for AS OF clauses and table snapshots
+ * @param access the access paths that the optimizer may use
+ */
+public record PlanContext(
+        ReadView view, VersionResolver versions, Supplier<InformationSchema> systemViews, AccessPaths access) {
+    /** Returns a system view, or null. Names in other schemas do not cause the views to be created. */
+    @Nullable
+    VirtualTable findSystemView(ObjectName name) {
+        boolean system =
+                name.schema().equals(Catalog.PG_CATALOG) || name.schema().equals(Catalog.INFORMATION_SCHEMA);
+        return system ? systemViews.get().find(name) : null;
+    }
+}

@@ -1,0 +1,236 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalIntersect;
+import org.apache.calcite.rel.logical.LogicalMinus;
+import org.apache.calcite.rel.logical.LogicalUnion;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.ModifyingQuery;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.QueryVisitor;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.SetOperation;
+import org.tarndb.parser.ast.query.Values;
+import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The analyzer that resolves the names and types of a query and builds its relational algebra. */
+final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
+    private final Environment environment;
+    private final List<@Nullable ColumnDef> targets;
+    private final Coercer coercer;
+
+    QueryAnalyzer(Environment environment) {
+        this(environment, List.of());
+    }
+
+    /** Creates an analyzer for a query whose outputs are stored in columns. See {@link QueryPlanner#plan(Query, List)}. */
+    QueryAnalyzer(Environment environment, List<@Nullable ColumnDef> targets) {
+        this.environment = environment;
+        this.targets = targets;
+        this.coercer = environment.context().coercer();
+    }
+
+    /** Analyzes a query whose literal and parameter outputs may remain untyped. */
+    AnalyzedQuery analyze(Query query) {
+        environment.compilation().countRelation();
+        environment.context().enter();
+        try {
+            return query.accept(this);
+        } catch (TarnException e) {
+            throw StatementErrors.locate(query, e);
+        } finally {
+            environment.context().exit();
+        }
+    }
+
+    AnalyzedQuery analyzeTyped(Query query) {
+        AnalyzedQuery analyzed = analyze(query);
+        return new AnalyzedQuery(analyzed.input(), coercer.resolve(analyzed.columns(), targets, query));
+    }
+
+    @Override
+    public AnalyzedQuery visitSelect(Select node) {
+        return select(node, new QueryExpression(null, node, List.of(), null, List.of(), node.position()), environment);
+    }
+
+    private AnalyzedQuery select(Select node, QueryExpression clauses, Environment inner) {
+        return new SelectAnalyzer(inner, node, new FromAnalyzer(inner, inner).analyze(node.from()), targets)
+                .analyze(clauses);
+    }
+
+    @Override
+    public AnalyzedQuery visitModifyingQuery(ModifyingQuery node) {
+        return environment.compilation().modify(node.statement(), environment);
+    }
+
+    /** Combines the clauses inside and outside parentheses. Returns null if there are none inside or one is repeated. */
+    private static @Nullable QueryExpression mergeClauses(QueryExpression outer) {
+        if (!(outer.body() instanceof QueryExpression inner)
+                || (outer.with() != null && inner.with() != null)
+                || (outer.limit() != null && inner.limit() != null)
+                || (!outer.orderBy().isEmpty() && !inner.orderBy().isEmpty())) {
+            return null;
+        }
+        return new QueryExpression(
+                outer.with() == null ? inner.with() : outer.with(),
+                inner.body(),
+                outer.orderBy().isEmpty() ? inner.orderBy() : outer.orderBy(),
+                outer.limit() == null ? inner.limit() : outer.limit(),
+                Stream.concat(inner.locks().stream(), outer.locks().stream()).toList(),
+                outer.position());
+    }
+
+    @Override
+    public AnalyzedQuery visitQueryExpression(QueryExpression node) {
+        QueryExpression merged = mergeClauses(node);
+        if (merged != null) {
+            return analyze(merged);
+        }
+        Environment inner = node.with() == null ? environment : CommonTableDefinition.declare(node.with(), environment);
+        return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
+    }
+
+    private AnalyzedQuery applyClauses(QueryExpression node, Environment inner) {
+        if (node.body() instanceof Select select) {
+            return select(select, node, inner);
+        }
+        LockClauses.rejectWith(node.locks(), "UNION, INTERSECT, EXCEPT or VALUES");
+        QueryAnalyzer body = new QueryAnalyzer(inner, targets);
+        if (node.orderBy().isEmpty() && node.limit() == null) {
+            return body.analyze(node.body());
+        }
+        FromItem from = FromItem.of(body.analyzeTyped(node.body()), null, null, null, inner);
+        List<SelectItem> all = List.of(new SelectItem.AllColumns(null, node.position()));
+        Select select =
+                new Select(false, List.of(), all, List.of(), null, null, null, List.of(), null, node.position());
+        return new SelectAnalyzer(inner, select, from, List.of()).analyze(node);
+    }
+
+    @Override
+    public AnalyzedQuery visitValues(Values node) {
+        List<List<Expr>> rows = new ArrayList<>();
+        for (RowConstructor row : node.rows()) {
+            rows.add(bindRow(row));
+            if (row.values().size() != rows.get(0).size()) {
+                throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
+            }
+        }
+        List<ResultColumn> columns = unify("VALUES", rows, i -> "column" + (i + 1));
+        return AnalyzedQuery.of(environment.compilation().values(rows), columns);
+    }
+
+    private List<Expr> bindRow(RowConstructor row) {
+        ExpressionBinder binder = environment.binder(new RowScope(), "VALUES");
+        List<Expr> values = new ArrayList<>();
+        for (Expression value : row.values()) {
+            ColumnDef target = values.size() < targets.size() ? targets.get(values.size()) : null;
+            values.add(
+                    target == null
+                            ? binder.bindOperand(value)
+                            : coercer.coerce(
+                                    binder.bindAssigned(value, target),
+                                    target.type().unconstrained()));
+        }
+        return values;
+    }
+
+    /** Converts each column of some rows to its common type, in place, and describes the columns. */
+    private List<ResultColumn> unify(String construct, List<List<Expr>> rows, IntFunction<String> labels) {
+        List<ResultColumn> columns = new ArrayList<>();
+        while (columns.size() < rows.get(0).size()) {
+            environment.context().cancellation().throwIfCancelled();
+            int column = columns.size();
+            List<Expr> values = coercer.unify(
+                    construct, rows.stream().map(row -> row.get(column)).toList());
+            for (int i = 0; i < rows.size(); i++) {
+                rows.get(i).set(column, values.get(i));
+            }
+            String label = labels.apply(column);
+            columns.add(new ResultColumn(
+                    label, label, values.get(0).type(), values.stream().anyMatch(Expr::nullable), null));
+        }
+        return columns;
+    }
+
+    /** Analyzes a chain of the same operator as one node, so that its length is not limited by the stack. */
+    @Override
+    public AnalyzedQuery visitSetOperation(SetOperation node) {
+        Deque<Query> operands = new ArrayDeque<>();
+        Query leftmost = node;
+        while (leftmost instanceof SetOperation link
+                && link.operator() == node.operator()
+                && link.all() == node.all()) {
+            operands.addFirst(link.right());
+            leftmost = link.left();
+        }
+        operands.addFirst(leftmost);
+        List<AnalyzedQuery> inputs = new ArrayList<>();
+        for (Query operand : operands) {
+            boolean monotonic = switch (node.operator()) {
+                case UNION -> true;
+                case INTERSECT -> !node.all();
+                case EXCEPT -> !node.all() && inputs.isEmpty();
+            };
+            inputs.add(new QueryAnalyzer(
+                            monotonic
+                                    ? environment
+                                    : environment.withRecursionBarrier(
+                                            node.operator().name()))
+                    .analyze(operand));
+        }
+        return combine(node, inputs);
+    }
+
+    /** Builds a set operation over its analyzed operands. */
+    AnalyzedQuery combine(SetOperation node, List<AnalyzedQuery> operands) {
+        List<OutputColumn> first = operands.get(0).columns();
+        List<List<Expr>> rows = new ArrayList<>();
+        for (AnalyzedQuery operand : operands) {
+            if (operand.columns().size() != first.size()) {
+                throw errorAt(
+                        node,
+                        ErrorCode.SYNTAX_ERROR,
+                        "each " + node.operator() + " query must have the same number of columns");
+            }
+            rows.add(new ArrayList<>(OutputColumn.exprs(operand.columns())));
+        }
+        List<ResultColumn> columns =
+                unify(node.operator().name(), rows, i -> first.get(i).label());
+        if (!node.all() || node.operator() != SetOperation.Operator.UNION) {
+            rows.get(0).forEach(value -> coercer.comparable(value, node));
+        }
+        List<RelNode> inputs = IntStream.range(0, rows.size())
+                .mapToObj(i -> environment.subqueries().project(operands.get(i).input(), rows.get(i)))
+                .toList();
+        RelNode rel = switch (node.operator()) {
+            case UNION -> LogicalUnion.create(inputs, node.all());
+            case INTERSECT -> LogicalIntersect.create(inputs, node.all());
+            case EXCEPT -> LogicalMinus.create(inputs, node.all());
+        };
+        return AnalyzedQuery.of(rel, columns);
+    }
+}

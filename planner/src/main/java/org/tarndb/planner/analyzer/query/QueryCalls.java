@@ -1,0 +1,90 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+
+/**
+ * The non-scalar calls of one SELECT. In bound expressions, each call appears as a virtual column that follows the
+ * columns of the FROM clause, until {@link SelectPipeline} computes it.
+ */
+final class QueryCalls {
+    private final Environment environment;
+    private final RowScope row;
+    private final List<BoundCall> calls = new ArrayList<>();
+    private final Map<BoundCall, Expr> columns = new HashMap<>();
+    private final WindowBinder windows;
+    private boolean bindsKeys;
+
+    QueryCalls(Environment environment, RowScope row) {
+        this.environment = environment;
+        this.row = row;
+        this.windows = new WindowBinder(scope("window definitions", CallKind.AGGREGATE, CallKind.GROUPING));
+    }
+
+    QueryScope scope(String clause, CallKind... allowed) {
+        return new QueryScope(environment, row, clause, this, Set.of(allowed), List.of(), false);
+    }
+
+    WindowBinder windows() {
+        return windows;
+    }
+
+    /** Starts the clauses in which a volatile call stands for an equal call in the select list, such as ORDER BY. */
+    void beginKeys() {
+        bindsKeys = true;
+    }
+
+    /** Returns the virtual column for an occurrence of a call. Equal calls share a column unless they are volatile. */
+    Expr add(BoundCall call) {
+        BoundCall distinct = call;
+        while (!bindsKeys && columns.containsKey(distinct) && call.isVolatile()) {
+            distinct = distinct.repeat();
+        }
+        return column(distinct);
+    }
+
+    /** Returns the virtual column of a call, adding one if the call is new. */
+    Expr column(BoundCall call) {
+        return columns.computeIfAbsent(call, unused -> {
+            calls.add(call);
+            return new ColumnRef(row.width() + calls.size() - 1, call.type(), call.nullable());
+        });
+    }
+
+    List<BoundCall> ofKind(CallKind... kinds) {
+        return calls.stream()
+                .filter(call -> List.of(kinds).contains(call.kind()))
+                .toList();
+    }
+
+    /** Returns the call behind a virtual column, or null for any other expression. */
+    @Nullable
+    BoundCall callOf(Expr expr) {
+        return expr instanceof ColumnRef column && column.index() >= row.width()
+                ? calls.get(column.index() - row.width())
+                : null;
+    }
+
+    /** Returns the calls that expressions contain, including nested ones. */
+    Set<BoundCall> usedBy(List<Expr> exprs) {
+        Set<BoundCall> used = new LinkedHashSet<>();
+        for (Expr expr : exprs) {
+            BoundCall call = callOf(expr);
+            used.addAll(usedBy(call == null ? Exprs.children(expr) : call.inputs()));
+            if (call != null) {
+                used.add(call);
+            }
+        }
+        return used;
+    }
+}

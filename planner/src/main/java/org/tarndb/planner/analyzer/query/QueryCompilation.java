@@ -1,0 +1,258 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.prepare.RelOptTableImpl;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.logical.LogicalTableScan;
+import org.apache.calcite.schema.Table;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.algebra.AsOfVersion;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.TypeMapping;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.IndexTerms;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.PlannedQuery;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.PointInTime;
+import org.tarndb.planner.exec.modify.ModifyScan;
+import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.subquery.CteScan;
+import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.optimizer.PhysicalPlanner;
+import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
+import org.tarndb.planner.optimizer.rewrite.JoinDisjunctions;
+import org.tarndb.planner.optimizer.rewrite.JoinOrder;
+import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.planner.optimizer.statistics.TableStatistics;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.view.ReadView;
+
+/** The analysis and optimization of the queries in one statement. Not thread-safe. */
+public final class QueryCompilation implements QueryPlanner {
+    static {
+        CalciteLoader.load();
+    }
+
+    private final BindContext context;
+    private final PlanContext sources;
+    private final RelOptCluster cluster = Rels.newCluster();
+    private final Subqueries subqueries = new Subqueries(this);
+    private final List<ReadView> asOfViews = new ArrayList<>();
+    private final Map<RelNode, CommonTableDefinition> commonTableScans = new IdentityHashMap<>();
+    private final Set<SubPlan> subPlans = new LinkedHashSet<>();
+    private Environment environment = Environment.root(this);
+    private int relations;
+    private int workTables;
+
+    public QueryCompilation(BindContext context, PlanContext sources) {
+        this.context = context;
+        this.sources = sources;
+    }
+
+    @Override
+    public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
+        AnalyzedQuery analyzed = new QueryAnalyzer(environment, targets).analyzeTyped(query);
+        Plan plan = optimize(analyzed.toRel(subqueries));
+        return new PlannedQuery(
+                subPlans.isEmpty() ? plan : new WithSubPlans(plan, List.copyOf(subPlans)),
+                OutputColumn.columns(analyzed.columns()));
+    }
+
+    @Override
+    public Plan planSource(Select select, SourceColumns columns) {
+        FromItem from = new FromAnalyzer(environment, environment).analyze(select.from());
+        RelNode rows = select.where() == null
+                ? from.rel()
+                : subqueries.filter(
+                        from.rel(),
+                        from.row().where(environment.binder(from.row(), "WHERE").bindCondition(select.where())));
+        return optimize(subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE"))));
+    }
+
+    @Override
+    public void planRecheck(Recheck recheck) {
+        Set<SubPlan> listed = Set.copyOf(subPlans);
+        recheck.expressions().forEach(subqueries::planAll);
+        subPlans.retainAll(listed);
+    }
+
+    @Override
+    public List<SubPlan> subPlans() {
+        return List.copyOf(subPlans);
+    }
+
+    @Override
+    public void with(With with) {
+        environment = CommonTableDefinition.declare(with, environment);
+    }
+
+    /** Returns the scope for an expression that is not part of a query. Its subqueries are planned immediately. */
+    public Scope scope(RowScope row, String clause) {
+        return QueryScope.standalone(environment, row, clause);
+    }
+
+    @Override
+    public ExpressionBinder binder(RowScope row, String clause) {
+        return new ExpressionBinder(context, scope(row, clause), clause);
+    }
+
+    @Override
+    public BindContext context() {
+        return context;
+    }
+
+    PlanContext sources() {
+        return sources;
+    }
+
+    RelOptCluster cluster() {
+        return cluster;
+    }
+
+    Subqueries subqueries() {
+        return subqueries;
+    }
+
+    int newWorkTableId() {
+        return workTables++;
+    }
+
+    /** Counts a relation and returns the total. The total is limited because nested views can expand exponentially. */
+    int countRelation() {
+        context.cancellation().throwIfCancelled();
+        BindContext.checkLimit(++relations, BindContext.MAX_EXPANSION, "relational operations");
+        return relations;
+    }
+
+    RelNode scan(Table table) {
+        // Calcite identifies a table by name, but two references may read different versions.
+        List<String> name = List.of("table" + countRelation());
+        return LogicalTableScan.create(
+                cluster,
+                RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null),
+                List.of());
+    }
+
+    /** Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the changes. */
+    AnalyzedQuery modify(DmlStatement statement, Environment inner) {
+        Environment outer = environment;
+        environment = inner;
+        TableModify plan = DmlPlanner.plan(statement, this);
+        environment = outer;
+        context.recordLocking();
+        // The subplans belong to the whole statement.
+        Plan source = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
+        SubPlan subPlan = SubPlan.required(
+                statement.table().last().text(),
+                new ModifyScan(plan, source != null ? source : new ValuesScan(List.of(List.of()), List.of())));
+        subPlans.add(subPlan);
+        return AnalyzedQuery.of(OperatorRel.leaf(cluster, new CteScan(subPlan), List.of()), plan.columns());
+    }
+
+    RelNode values(List<List<Expr>> rows) {
+        return OperatorRel.leaf(
+                cluster,
+                ValuesScan.of(rows, Exprs.types(rows.get(0))),
+                rows.stream().flatMap(List::stream).toList());
+    }
+
+    /** Creates a scan that is replaced by the table's query if the table turns out not to need materialization. */
+    RelNode scan(CommonTableDefinition table) {
+        RelNode scan = new OperatorRel(
+                cluster,
+                List.of(),
+                table.rel().getRowType(),
+                List.of(),
+                false,
+                inputs -> new CteScan(plan(table.subPlan(), table.rel())));
+        commonTableScans.put(scan, table);
+        return scan;
+    }
+
+    /** Resolves an AS OF clause, whose value is planned as a query of its own. */
+    AsOfVersion version(NamedTable.AsOf node) {
+        PointInTime.Kind kind = node instanceof NamedTable.AsOf.AtCsn ? PointInTime.Kind.CSN : PointInTime.Kind.TIME;
+        Expression value =
+                node instanceof NamedTable.AsOf.AtCsn at ? at.csn() : ((NamedTable.AsOf.SystemTime) node).time();
+        if (value instanceof Parameter parameter) {
+            context.parameters().infer(parameter.index(), PointInTime.type(kind));
+        }
+        int firstUse = context.parameters().uses().size();
+        Values row = new Values(List.of(new RowConstructor(List.of(value), value.position())), value.position());
+        Plan plan = new QueryCompilation(context, sources).plan(row, List.of()).plan();
+        List<Integer> uses = context.parameters().uses();
+        String text =
+                (kind == PointInTime.Kind.CSN ? "AS OF CSN " : "FOR SYSTEM_TIME AS OF ") + SqlPrinter.print(value);
+        PointInTime point = new PointInTime(
+                plan,
+                kind,
+                uses.subList(firstUse, uses.size()),
+                text,
+                context.privileges().result()::check);
+        ReadView view = sources.versions().at(point, sources.view());
+        asOfViews.add(view);
+        return new AsOfVersion(point, view);
+    }
+
+    /** Optimizes the query of a subplan unless that has been done. */
+    SubPlan plan(SubPlan subPlan, RelNode query) {
+        if (subPlans.add(subPlan)) {
+            subPlan.setInput(optimize(query));
+        }
+        return subPlan;
+    }
+
+    private Plan optimize(RelNode query) {
+        Cancellation cancellation = context.cancellation();
+        TableStatistics statistics = new TableStatistics(
+                sources.view(),
+                asOfViews,
+                table -> IndexTerms.of(table, sources.view().catalog()));
+        RelNode rel = LogicalRules.apply(inline(query), cancellation);
+        RelNode factored = JoinDisjunctions.apply(rel);
+        rel = factored == rel ? rel : LogicalRules.apply(factored, cancellation);
+        rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
+        rel = LogicalRules.apply(ColumnPruner.prune(rel), cancellation);
+        subqueries.planAll(rel);
+        return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
+    }
+
+    private RelNode inline(RelNode rel) {
+        countRelation();
+        context.enter();
+        CommonTableDefinition table = commonTableScans.get(rel);
+        RelNode result = table != null && table.isInlined() ? inline(table.rel()) : Rels.mapInputs(rel, this::inline);
+        context.exit();
+        return result;
+    }
+}

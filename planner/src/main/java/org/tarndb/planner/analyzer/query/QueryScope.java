@@ -1,0 +1,125 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.expr.Expr;
+
+/**
+ * The scope of an expression in a query: the row of its FROM clause, then the rows of the enclosing queries.
+ *
+ * @param calls the collector of non-scalar calls, or null if the clause allows none
+ * @param aliases select items that the clause may refer to by name
+ * @param standalone whether the expression is evaluated outside any query
+ */
+record QueryScope(
+        Environment environment,
+        RowScope row,
+        String clause,
+        @Nullable QueryCalls calls,
+        Set<CallKind> allowed,
+        List<OutputColumn> aliases,
+        boolean standalone)
+        implements Scope {
+    QueryScope(Environment environment, RowScope row, String clause) {
+        this(environment, row, clause, null, Set.of(), List.of(), false);
+    }
+
+    static QueryScope standalone(Environment environment, RowScope row, String clause) {
+        return new QueryScope(environment, row, clause, null, Set.of(), List.of(), true);
+    }
+
+    /** Returns the scope for a part of the clause that allows fewer kinds of call. */
+    QueryScope restrict(String part, CallKind... kinds) {
+        return new QueryScope(
+                environment,
+                row,
+                part,
+                calls,
+                Stream.of(kinds).filter(allowed::contains).collect(Collectors.toSet()),
+                aliases,
+                standalone);
+    }
+
+    QueryScope withAliases(List<OutputColumn> columns) {
+        return new QueryScope(environment, row, clause, calls, allowed, columns, standalone);
+    }
+
+    ExpressionBinder binder() {
+        return new ExpressionBinder(environment.context(), this, clause);
+    }
+
+    @Override
+    public @Nullable OutputColumn column(QualifiedName name) {
+        OutputColumn column = row.column(name);
+        if (column == null && name.isSimple()) {
+            column = RowScope.find(aliases, name.last());
+        }
+        OuterRow outer = environment.outer();
+        if (column != null || outer == null) {
+            return column;
+        }
+        column = outer.scope().column(name);
+        return column == null ? null : outer.capture(column);
+    }
+
+    @Override
+    public @Nullable List<OutputColumn> columns(@Nullable QualifiedName relation) {
+        List<OutputColumn> columns = row.columns(relation);
+        OuterRow outer = environment.outer();
+        if (columns != null || outer == null || relation == null) {
+            return columns;
+        }
+        columns = outer.scope().columns(relation);
+        return columns == null ? null : columns.stream().map(outer::capture).toList();
+    }
+
+    @Override
+    public @Nullable Expr wholeRow(QualifiedName relation) {
+        Expr value = row.wholeRow(relation);
+        OuterRow outer = environment.outer();
+        if (value != null || outer == null) {
+            return value;
+        }
+        value = outer.scope().wholeRow(relation);
+        return value == null ? null : outer.capture(value);
+    }
+
+    @Override
+    public BoundSubquery subquery(Query query) {
+        return environment.subqueries().analyze(query, this);
+    }
+
+    /** Binds a call. An aggregate belongs to the innermost query whose columns it uses. */
+    @Override
+    public Expr call(FunctionCall node, CallKind kind) {
+        OuterRow outer = environment.outer();
+        Runnable forgetCaptures = outer == null ? () -> {} : outer.mark();
+        if (kind == CallKind.WINDOW) {
+            requireAllowed(node, kind);
+        }
+        BoundCall call = new CallBinder(this).bind(node, kind);
+        if (outer != null && (kind == CallKind.AGGREGATE || kind == CallKind.GROUPING) && call.usesOnlyOuterColumns()) {
+            forgetCaptures.run();
+            return outer.capture(outer.scope().call(node, kind));
+        }
+        return requireAllowed(node, kind).add(call);
+    }
+
+    private QueryCalls requireAllowed(FunctionCall node, CallKind kind) {
+        if (calls == null || !allowed.contains(kind)) {
+            throw kind.notAllowedIn(clause, node);
+        }
+        return calls;
+    }
+}

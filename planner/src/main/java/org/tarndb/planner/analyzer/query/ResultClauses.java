@@ -1,0 +1,208 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal.NullLiteral;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.Projection;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.modify.LockRows;
+import org.tarndb.planner.exec.setop.DistinctOn;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.SqlType;
+
+/** The clauses that apply to the rows of a select list: DISTINCT, ORDER BY, locking, OFFSET and LIMIT. */
+final class ResultClauses {
+    private final Environment environment;
+    private final RowScope row;
+    private final boolean distinct;
+    private final QueryExpression clauses;
+    private final SelectList outputs;
+    private final List<OrderKey> order = new ArrayList<>();
+    private final List<Expr> distinctOn;
+
+    /** Binds the sort and DISTINCT keys. */
+    ResultClauses(Environment environment, RowScope row, Select select, QueryExpression clauses, SelectList outputs) {
+        this.environment = environment;
+        this.row = row;
+        this.distinct = select.distinct();
+        this.clauses = clauses;
+        this.outputs = outputs;
+        clauses.orderBy().forEach(item -> addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item)));
+        this.distinctOn = select.distinctOn().stream()
+                .map(node -> outputs.sortKey(node, "DISTINCT ON"))
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        distinctOn.forEach(key -> addOrder(new OrderKey(key, false, false)));
+        if (!distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
+            throw errorAt(
+                    select,
+                    ErrorCode.INVALID_COLUMN_REFERENCE,
+                    "SELECT DISTINCT ON expressions must match initial ORDER BY expressions");
+        }
+        if (distinct
+                && !IntStream.range(0, outputs.columns().size())
+                        .mapToObj(i -> outputs.key(i, select))
+                        .toList()
+                        .containsAll(OrderKey.exprs(order))) {
+            throw errorAt(
+                    select,
+                    ErrorCode.INVALID_COLUMN_REFERENCE,
+                    "for SELECT DISTINCT, ORDER BY expressions must appear in select list");
+        }
+    }
+
+    private void addOrder(OrderKey key) {
+        if (!OrderKey.exprs(order).contains(key.expr())) {
+            order.add(key);
+        }
+    }
+
+    /** Returns the select items and the sort keys. */
+    List<Expr> expressions() {
+        return Stream.concat(OutputColumn.exprs(outputs.columns()).stream(), OrderKey.exprs(order).stream())
+                .toList();
+    }
+
+    /** Expands set-returning calls. If ORDER BY does not need them, PostgreSQL does so after DISTINCT ON. */
+    void expandSets(SelectPipeline pipeline) {
+        if (!distinctOn.isEmpty()
+                && !clauses.orderBy().isEmpty()
+                && !pipeline.pendingSets(expressions()).isEmpty()
+                && pipeline.pendingSets(OrderKey.exprs(order)).isEmpty()) {
+            pipeline.sort(order, this::firstOfEachGroup);
+            distinctOn.clear();
+        }
+        pipeline.expandSets(expressions());
+    }
+
+    private RelNode firstOfEachGroup(RelNode sorted, List<SortKey> keys) {
+        List<Integer> columns =
+                keys.subList(0, distinctOn.size()).stream().map(SortKey::column).toList();
+        return OperatorRel.streaming(sorted, plan -> new DistinctOn(plan, columns));
+    }
+
+    AnalyzedQuery apply(SelectPipeline pipeline) {
+        List<OutputColumn> columns = new ArrayList<>(outputs.columns());
+        columns.replaceAll(column -> column.withExpr(pipeline.resolve(column.expr())));
+        if (!distinct
+                && order.isEmpty()
+                && clauses.limit() == null
+                && clauses.locks().isEmpty()) {
+            return new AnalyzedQuery(pipeline.rel(), columns);
+        }
+        Projection input = new Projection();
+        Set<Expr> unclaimedKeys =
+                order.stream().map(key -> pipeline.resolve(key.expr())).collect(Collectors.toCollection(HashSet::new));
+        columns.replaceAll(
+                column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
+        List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(pipeline.resolve(key)));
+        LockRows.Locks locks = LockClauses.resolve(clauses.locks(), row, environment.context(), input);
+        RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
+        if (distinct) {
+            rel = Rels.aggregate(rel, ImmutableBitSet.range(input.size()), List.of());
+        }
+        if (!distinctOn.isEmpty()) {
+            rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
+        } else if (locks != null) {
+            environment.compilation().planRecheck(locks.recheck());
+            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks));
+        }
+        return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);
+    }
+
+    /**
+     * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after it.
+     */
+    private Expr project(Expr item, boolean isSortKey, Projection input) {
+        if (isSortKey) {
+            return input.reference(item);
+        }
+        return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item))
+                ? input.referenceSeparately(item)
+                : input.defer(item);
+    }
+
+    private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, boolean sorted) {
+        RowLimit limit = clauses.limit();
+        Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
+        Expr fetch = limit == null ? null : rowCount(limit.count(), "LIMIT");
+        List<SortKey> pending = sorted ? List.of() : keys;
+        boolean isVolatile =
+                limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
+        List<ResultColumn> columns = OutputColumn.columns(query.columns());
+        if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
+            if (limit.withTies()) {
+                throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
+            }
+            RelNode items = environment
+                    .subqueries()
+                    .project(Rels.sort(query.input(), pending, null, null), OutputColumn.exprs(query.columns()));
+            return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), columns);
+        }
+        AnalyzedQuery limited = new AnalyzedQuery(
+                limit != null && limit.withTies()
+                        ? withTies(query.input(), keys, offset, fetch, limit)
+                        : Rels.sort(query.input(), pending, offset, fetch),
+                query.columns());
+        // The extra node keeps the conditions of an outer query from rejecting rows before the items are evaluated.
+        return isVolatile
+                ? AnalyzedQuery.of(
+                        OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan), columns)
+                : limited;
+    }
+
+    private RelNode withTies(
+            RelNode input, List<SortKey> keys, @Nullable Expr offset, @Nullable Expr fetch, RowLimit limit) {
+        LockClauses.rejectWith(clauses.locks(), "WITH TIES");
+        if (clauses.orderBy().isEmpty()) {
+            throw errorAt(limit, ErrorCode.SYNTAX_ERROR, "WITH TIES cannot be specified without ORDER BY clause");
+        }
+        if (fetch == null || limit.count() instanceof NullLiteral) {
+            throw errorAt(
+                    limit, ErrorCode.INVALID_LIMIT, "row count cannot be null in FETCH FIRST ... WITH TIES clause");
+        }
+        List<SortKey> tieKeys =
+                keys.subList(0, Math.min(keys.size(), clauses.orderBy().size()));
+        return OperatorRel.blocking(
+                input,
+                Rels.types(input),
+                offset == null ? List.of(fetch) : List.of(offset, fetch),
+                plan -> TopN.of(plan, tieKeys, offset, fetch, true, plan.estimatedRows()));
+    }
+
+    private @Nullable Expr rowCount(@Nullable Expression node, String clause) {
+        if (node == null) {
+            return null;
+        }
+        Expr count = environment.binder(row, clause).bind(node, SqlType.BIGINT);
+        if (Exprs.usesColumns(count)) {
+            throw errorAt(
+                    node, ErrorCode.INVALID_COLUMN_REFERENCE, "argument of " + clause + " must not contain variables");
+        }
+        return count;
+    }
+}

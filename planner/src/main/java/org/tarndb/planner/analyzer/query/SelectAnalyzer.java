@@ -1,0 +1,133 @@
+package org.tarndb.planner.analyzer.query;
+
+import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.error.ErrorCode;
+
+/**
+ * The analyzer for one SELECT and the clauses that apply to its result. It binds all clauses against the row of the FROM
+ * clause, and then builds the nodes in SQL's order of evaluation.
+ */
+final class SelectAnalyzer {
+    private final Environment environment;
+    private final Select select;
+    private final FromItem from;
+    private final QueryCalls calls;
+    private final SelectList outputs;
+    private final SelectPipeline pipeline;
+
+    SelectAnalyzer(Environment environment, Select select, FromItem from, List<@Nullable ColumnDef> targets) {
+        this.environment = environment;
+        this.select = select;
+        this.from = from;
+        this.calls = new QueryCalls(environment, from.row());
+        this.pipeline = new SelectPipeline(environment, calls, from.rel());
+        select.windows().forEach(calls.windows()::define);
+        QueryScope scope = calls.scope("SELECT", CallKind.values());
+        this.outputs = new SelectList(scope, scope.binder().bindSelectList(select.items(), targets));
+    }
+
+    AnalyzedQuery analyze(QueryExpression clauses) {
+        pipeline.filter(from.row().where(condition(select.where(), calls.scope("WHERE"))));
+        Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
+        Expr qualify = condition(
+                select.qualify(),
+                calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
+                        .withAliases(outputs.columns()));
+        calls.beginKeys();
+        Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
+        ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
+        Grouping grouping = keys == null ? implicitGrouping() : keys;
+        checkLocking(clauses.locks(), grouping != null);
+
+        List<Expr> needed = new ArrayList<>(result.expressions());
+        needed.addAll(List.of(having, qualify));
+        calls.ofKind(CallKind.WINDOW).forEach(call -> needed.addAll(call.inputs()));
+        Set<BoundCall> callsInKeys = calls.usedBy(grouping == null ? List.of() : grouping.keys());
+        calls.ofKind(CallKind.SET_RETURNING).stream()
+                .filter(call -> !callsInKeys.contains(call))
+                .forEach(call -> needed.addAll(call.inputs()));
+        if (grouping != null) {
+            aggregate(grouping, needed);
+            pipeline.filter(having);
+        } else if (!calls.ofKind(CallKind.WINDOW).isEmpty()) {
+            pipeline.retainColumns(needed);
+        }
+        pipeline.computeWindows();
+        pipeline.filter(qualify);
+        result.expandSets(pipeline);
+        return result.apply(pipeline);
+    }
+
+    private static Expr condition(@Nullable Expression node, QueryScope scope) {
+        return node == null ? Literal.TRUE : scope.binder().bindCondition(node);
+    }
+
+    /** Returns the grouping of a query without GROUP BY, or null if it does not aggregate. */
+    private @Nullable Grouping implicitGrouping() {
+        return select.having() == null
+                        && calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING).isEmpty()
+                ? null
+                : Grouping.ALL_ROWS;
+    }
+
+    private Expr groupingKey(Expression node) {
+        Expr key = outputs.groupingKey(node);
+        for (BoundCall call : calls.usedBy(List.of(key))) {
+            if (call.kind() != CallKind.SET_RETURNING) {
+                throw call.kind().notAllowedIn("GROUP BY", node);
+            }
+        }
+        return key;
+    }
+
+    private void aggregate(Grouping grouping, List<Expr> needed) {
+        for (BoundCall call : calls.ofKind(CallKind.GROUPING)) {
+            if (!grouping.keys().containsAll(call.arguments())) {
+                throw errorAt(
+                        select,
+                        ErrorCode.GROUPING_ERROR,
+                        "arguments to GROUPING must be grouping expressions of the associated query level");
+            }
+        }
+        for (BoundCall call : calls.ofKind(CallKind.AGGREGATE)) {
+            if (from.readsWorkTable()) {
+                throw errorAt(
+                        select,
+                        ErrorCode.INVALID_RECURSION,
+                        "aggregate functions are not allowed in a recursive query's recursive term");
+            }
+            if (call.overload().definition().kind() == FunctionDefinition.Kind.ORDERED_SET_AGGREGATE) {
+                needed.addAll(call.arguments());
+            }
+        }
+        grouping.rejectOmittedOuterKeys(needed, select);
+        pipeline.aggregate(
+                grouping.cover(needed, from.row(), select, environment.context().references()));
+    }
+
+    private void checkLocking(List<LockClause> locks, boolean grouped) {
+        if (select.distinct() || !select.distinctOn().isEmpty()) {
+            LockClauses.rejectWith(locks, "DISTINCT");
+        }
+        calls.ofKind(CallKind.values())
+                .forEach(call -> LockClauses.rejectWith(locks, call.kind().description()));
+        if (grouped) {
+            LockClauses.rejectWith(locks, "GROUP BY or HAVING");
+        }
+    }
+}

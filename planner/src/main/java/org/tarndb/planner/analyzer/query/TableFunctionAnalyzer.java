@@ -1,0 +1,167 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.rel.RelNode;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.SnapshotRelation;
+import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SnapshotArguments;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.SnapshotSource;
+import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.snapshot.SnapshotTable;
+
+/** The analyzer for a function call in FROM: {@code snapshot(...)}, a set-returning function or a scalar function. */
+record TableFunctionAnalyzer(Environment environment, TableFunction node) {
+    private static final String CLAUSE = "functions in FROM";
+
+    AnalyzedQuery analyze() {
+        if (!node.columnTypes().isEmpty()) {
+            return records();
+        }
+        if (SnapshotArguments.isSnapshot(node)) {
+            return snapshot();
+        }
+        return CallKind.of(call(node.arguments())) == CallKind.SET_RETURNING ? setReturning() : scalar();
+    }
+
+    private FunctionCall call(List<Expression> arguments) {
+        return new FunctionCall(
+                node.name(),
+                arguments,
+                false,
+                false,
+                List.of(),
+                List.of(),
+                null,
+                FunctionCall.NullTreatment.UNSPECIFIED,
+                null,
+                node.position());
+    }
+
+    private String alias() {
+        return FromItem.alias(node.alias(), node.name()).name().text();
+    }
+
+    private AnalyzedQuery snapshot() {
+        SnapshotSource source = SnapshotArguments.source(node);
+        SnapshotTable table = environment.compilation().sources().versions().tableSnapshot(source);
+        return AnalyzedQuery.of(
+                environment.compilation().scan(new SnapshotRelation(source, table)),
+                table.columns().stream()
+                        .map(column -> new ResultColumn(
+                                column.name(), column.name(), column.type(), column.isNullable(), null))
+                        .toList());
+    }
+
+    private AnalyzedQuery scalar() {
+        List<OutputColumn> columns = new ArrayList<>();
+        columns.add(OutputColumn.of(
+                alias(), environment.binder(new RowScope(), CLAUSE).bind(call(node.arguments()))));
+        if (node.withOrdinality()) {
+            columns.add(OutputColumn.of("ordinality", new Literal(SqlType.BIGINT, 1L)));
+        }
+        return AnalyzedQuery.of(
+                environment.compilation().values(List.of(OutputColumn.exprs(columns))), OutputColumn.columns(columns));
+    }
+
+    private AnalyzedQuery setReturning() {
+        String name = node.name().toString();
+        // unnest(a, b) expands several arrays side by side.
+        boolean zipped = name.equals("unnest") && node.arguments().size() > 1;
+        List<FunctionCall> nodes = zipped
+                ? node.arguments().stream().map(array -> call(List.of(array))).toList()
+                : List.of(call(node.arguments()));
+        CallBinder binder = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE));
+        List<FunctionScan.SetCall> calls = new ArrayList<>();
+        List<ResultColumn> columns = new ArrayList<>();
+        for (FunctionCall call : nodes) {
+            BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
+            if (bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
+                throw invalidDefinitions("is required for functions returning \"record\"");
+            }
+            calls.add(new FunctionScan.SetCall(bound.overload(), bound.arguments()));
+            for (ResolvedCall.Column column : bound.overload().columns()) {
+                columns.add(ResultColumn.of(
+                        !zipped && column.name().equals(name) ? alias() : column.name(), column.type()));
+            }
+        }
+        if (node.withOrdinality()) {
+            columns.add(ResultColumn.of("ordinality", SqlType.BIGINT));
+        }
+        return new AnalyzedQuery(
+                scan(environment.compilation().cluster(), calls, node.withOrdinality()),
+                OutputColumn.references(columns, 0).stream()
+                        .flatMap(TableFunctionAnalyzer::expandRow)
+                        .toList());
+    }
+
+    private static Stream<OutputColumn> expandRow(OutputColumn column) {
+        return column.expr().type().kind() == TypeKind.ROW
+                ? OutputColumn.fieldsOf(column.expr()).stream()
+                : Stream.of(column);
+    }
+
+    /** Analyzes a call with a column definition list. */
+    private AnalyzedQuery records() {
+        BoundCall bound = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE))
+                .bind(call(node.arguments()), CallKind.SET_RETURNING);
+        if (node.withOrdinality()) {
+            throw invalidDefinitions("cannot be used with WITH ORDINALITY");
+        }
+        if (bound.overload().definition().kind() != FunctionDefinition.Kind.SET_RETURNING
+                || bound.overload().columns().get(0).type().kind() != TypeKind.ROW) {
+            throw invalidDefinitions("is only allowed for functions returning \"record\"");
+        }
+        List<SqlType.Field> fields = new ArrayList<>();
+        for (Identifier name : Objects.requireNonNull(node.alias()).columns()) {
+            fields.add(new SqlType.Field(
+                    name.text(), environment.context().type(node.columnTypes().get(fields.size()))));
+        }
+        SqlType row = SqlType.row(fields);
+        if (!bound.type().equals(ResolvedCall.UNDEFINED_RECORD)
+                && !fieldTypes(bound.type()).equals(fieldTypes(row))) {
+            throw StatementErrors.errorAt(
+                    node,
+                    ErrorCode.DATATYPE_MISMATCH,
+                    "function return row and query-specified return row do not match");
+        }
+        List<OutputColumn> columns = OutputColumn.fieldsOf(new ColumnRef(0, row, true));
+        FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
+        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false), columns);
+    }
+
+    private static List<SqlType> fieldTypes(SqlType row) {
+        return row.fields().stream().map(field -> field.type().unconstrained()).toList();
+    }
+
+    private TarnException invalidDefinitions(String problem) {
+        return StatementErrors.errorAt(node, ErrorCode.SYNTAX_ERROR, "a column definition list " + problem);
+    }
+
+    static RelNode scan(RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality) {
+        return OperatorRel.leaf(
+                cluster,
+                FunctionScan.of(calls, ordinality),
+                calls.stream().flatMap(call -> call.arguments().stream()).toList());
+    }
+}

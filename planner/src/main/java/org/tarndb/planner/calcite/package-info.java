@@ -1,5 +1,0 @@
-/** The query analyzer, which builds Calcite's relational algebra from the syntax tree and runs the optimizer. */
-@NullMarked
-package org.tarndb.planner.calcite;
-
-import org.jspecify.annotations.NullMarked;

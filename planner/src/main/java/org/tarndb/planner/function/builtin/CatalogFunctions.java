@@ -1,0 +1,93 @@
+package org.tarndb.planner.function.builtin;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.version.SequencePosition;
+
+/** Functions that use sequences and the search path. */
+final class CatalogFunctions implements FunctionLibrary {
+    @Override
+    public String title() {
+        return "Sequences and schemas";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        d.scalar(
+                        "nextval(sequence T) -> bigint for text, regclass",
+                        "Advances a sequence and returns the new value.",
+                        a -> session(a).nextValue(a.print(0), a.context().cancellation()))
+                .volatileResult();
+        d.scalar(
+                        "currval(sequence T) -> bigint for text, regclass",
+                        "The session's latest value of a sequence.",
+                        a -> session(a).currentValue(a.print(0)))
+                .volatileResult();
+        d.scalar(
+                        "lastval() -> bigint",
+                        "The session's latest result of `nextval`.",
+                        a -> session(a).currentValue(null))
+                .volatileResult();
+        d.scalar(
+                        "setval(sequence T, value bigint, is_called boolean = true) -> bigint for text, regclass",
+                        "Sets the last value, or the next one if not `is_called`.",
+                        CatalogFunctions::setValue)
+                .volatileResult();
+        d.setReturning(
+                        "pg_get_sequence_data(sequence text) -> table(last_value bigint, is_called boolean)",
+                        "Position of a sequence.",
+                        CatalogFunctions::position)
+                .volatileResult();
+        d.scalar(
+                        "current_schema() -> text",
+                        "First existing schema in the search path.",
+                        a -> a.context()
+                                .session()
+                                .searchPath()
+                                .currentSchema(session(a).catalog()))
+                .mayReturnNull()
+                .stable();
+        d.scalar(
+                        "current_schemas(implicit boolean) -> text[]",
+                        "Existing schemas in the search path.",
+                        CatalogFunctions::currentSchemas)
+                .stable();
+    }
+
+    private static SessionCatalog session(Arguments a) {
+        return SystemFunctions.services(a).catalog();
+    }
+
+    private static long setValue(Arguments a) {
+        session(a)
+                .setPosition(
+                        a.print(0),
+                        new SequencePosition(a.integer(1), a.bool(2)),
+                        a.context().cancellation());
+        return a.integer(1);
+    }
+
+    private static Iterator<@Nullable Object[]> position(Arguments a) {
+        SequencePosition position = session(a).position(a.print(0));
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        rows.add(new @Nullable Object[] {position.value(), position.called()});
+        return rows.iterator();
+    }
+
+    private static List<String> currentSchemas(Arguments a) {
+        SearchPath path = a.context().session().searchPath();
+        List<String> listed = path.schemas().stream().map(path::expand).toList();
+        return PgNames.lookupOrder(path, session(a).catalog()).stream()
+                .filter(schema -> a.bool(0) || listed.contains(schema))
+                .distinct()
+                .toList();
+    }
+}

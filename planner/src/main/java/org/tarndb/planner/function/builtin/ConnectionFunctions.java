@@ -1,0 +1,87 @@
+package org.tarndb.planner.function.builtin;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.lock.LockOwner;
+
+/** Functions that identify, cancel and terminate connections. */
+final class ConnectionFunctions implements FunctionLibrary {
+    @Override
+    public String title() {
+        return "Connections";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
+                        (long) SystemFunctions.services(a).processId())
+                .stable();
+        d.scalar(
+                        "pg_cancel_backend(pid integer) -> boolean",
+                        "Cancels the statement of a network connection.",
+                        a -> signal(a, ClientConnection::cancel))
+                .volatileResult();
+        d.scalar(
+                        "pg_terminate_backend(pid integer) -> boolean",
+                        "Closes a network connection.",
+                        a -> signal(a, ConnectionFunctions::terminate))
+                .volatileResult();
+        d.scalar(
+                        "pg_blocking_pids(pid integer) -> integer[]",
+                        "Network connections whose locks a network connection is waiting for.",
+                        ConnectionFunctions::blockingPids)
+                .volatileResult();
+        d.scalar(
+                        "pg_isolation_test_session_is_blocked(pid integer, others integer[]) -> boolean",
+                        "Whether a connection is waiting for one of the others, for PostgreSQL's isolation tester.",
+                        a -> !Collections.disjoint(blockingPids(a), (List<?>) a.value(1)))
+                .volatileResult();
+        d.scalar(
+                        "pg_is_in_recovery() -> boolean",
+                        "Whether this node is a follower.",
+                        a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
+                .volatileResult();
+    }
+
+    private static List<Long> blockingPids(Arguments a) {
+        Collection<ClientConnection> connections = SystemFunctions.services(a).connections();
+        List<LockOwner> blockers = connections.stream()
+                .filter(connection -> connection.processId() == a.integer(0))
+                .flatMap(connection -> connection.blockers().stream())
+                .toList();
+        return connections.stream()
+                .filter(connection -> blockers.stream().anyMatch(connection::includes))
+                .map(connection -> (long) connection.processId())
+                .sorted()
+                .toList();
+    }
+
+    private static void terminate(ClientConnection connection) {
+        connection.terminate(
+                new TarnException(ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+    }
+
+    private static boolean signal(Arguments a, Consumer<ClientConnection> action) {
+        SessionServices services = SystemFunctions.services(a);
+        for (ClientConnection connection : services.connections()) {
+            if (connection.processId() == (Long) a.value(0)) {
+                if (connection.userId() != services.authorizer().userId()) {
+                    services.authorizer().requireAdministrator("signal the connections of other users");
+                }
+                action.accept(connection);
+                a.context().cancellation().throwIfCancelled();
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,327 @@
+package org.tarndb.planner.function.builtin;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.JsonbOperations.Edit;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.SqlType;
+
+/** The operators and functions for {@code json} and {@code jsonb}. */
+final class JsonFunctions implements FunctionLibrary {
+    @Override
+    public String title() {
+        return "JSON";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        declareAccess(d);
+        declarePaths(d);
+        declareExpansion(d);
+        declareTests(d);
+        declareEditing(d);
+        declareConstructors(d);
+    }
+
+    /** Returns a signature for {@code json} together with the same signature for {@code jsonb}. */
+    static String both(String signature) {
+        return signature + "; " + signature.replace("json", "jsonb");
+    }
+
+    private static void declareAccess(Declarations d) {
+        d.scalar(
+                        both("->(json, T) -> json for text, integer"),
+                        "Returns a member, or an element counted from 0. Negative indexes count from the end.",
+                        a -> JsonValues.get(a.value(0), a.value(1)))
+                .mayReturnNull();
+        d.scalar(
+                        both("->>(json, T) -> text for text, integer"),
+                        "Returns a member or element as text.",
+                        a -> JsonValues.text(JsonValues.get(a.value(0), a.value(1))))
+                .mayReturnNull();
+        d.scalar(
+                        "[](jsonb, T) -> jsonb for text, integer",
+                        "Implements `value[key]`.",
+                        a -> JsonValues.follow(a.value(0), List.of(a.print(1))))
+                .mayReturnNull();
+        d.scalar(
+                        both("#>(json, text[]) -> json; json_extract_path(json, text...) -> json"),
+                        "Returns the value at a path.",
+                        JsonFunctions::follow)
+                .mayReturnNull();
+        d.scalar(
+                        both("#>>(json, text[]) -> text; json_extract_path_text(json, text...) -> text"),
+                        "Returns the value at a path as text.",
+                        a -> JsonValues.text(follow(a)))
+                .mayReturnNull();
+        d.scalar(
+                both("json_typeof(json) -> text"),
+                "Returns object, array, string, number, boolean or null.",
+                a -> JsonValues.typeName(a.value(0)));
+        d.scalar(both("json_array_length(json) -> integer"), "Returns the number of elements.", a ->
+                (long) JsonValues.elements(a.value(0)).size());
+        d.scalar(
+                "jsonb_pretty(jsonb) -> text",
+                "Returns indented text.",
+                a -> new JsonWriter(a).pretty(jsonb(a, 0), "\n").result());
+    }
+
+    private static void declarePaths(Declarations d) {
+        String parameters = "(target jsonb, path text, vars jsonb = '{}', silent boolean = false)";
+        d.setReturning(
+                "jsonb_path_query" + parameters + " -> setof jsonb",
+                "Returns the items that a path such as `$.lines[*].price` selects.",
+                a -> SeriesFunctions.rows(query(a).stream()));
+        d.scalar(
+                "jsonb_path_query_array" + parameters + " -> jsonb",
+                "Returns the selected items as an array.",
+                a -> new Json.JsonArray(query(a)));
+        d.scalar(
+                        "jsonb_path_query_first" + parameters + " -> jsonb",
+                        "Returns the first selected item.",
+                        a -> query(a).stream().findFirst().orElse(null))
+                .mayReturnNull();
+        d.scalar(
+                "jsonb_path_exists" + parameters + " -> boolean",
+                "Tests whether a path selects any item.",
+                a -> !query(a).isEmpty());
+    }
+
+    private static List<Json> query(Arguments a) {
+        return JsonPath.query(jsonb(a, 0), a.text(1), jsonb(a, 2), a::checkCancelled);
+    }
+
+    private static void declareExpansion(Declarations d) {
+        d.setReturning(
+                both("json_array_elements(json) -> table(value json)"),
+                "Returns the elements of an array.",
+                a -> SeriesFunctions.rows(JsonValues.elements(a.value(0)).stream()));
+        d.setReturning(
+                both("json_array_elements_text(json) -> table(value text)"),
+                "Returns the elements of an array as text.",
+                a -> SeriesFunctions.rows(
+                        JsonValues.elements(a.value(0)).stream().map(JsonValues::text)));
+        d.setReturning(
+                both("json_object_keys(json) -> setof text"),
+                "Returns the keys of an object.",
+                a -> SeriesFunctions.rows(
+                        JsonValues.members(a.value(0)).stream().map(Map.Entry::getKey)));
+        d.setReturning(
+                both("json_each(json) -> table(key text, value json)"),
+                "Returns the members of an object.",
+                a -> each(a.value(0), false));
+        d.setReturning(
+                both("json_each_text(json) -> table(key text, value text)"),
+                "Returns the members of an object as text.",
+                a -> each(a.value(0), true));
+        d.setReturning(
+                        both("json_to_record(json) -> setof record"),
+                        "Converts an object to one row. Needs a column definition list, such as `AS r (id integer)`.",
+                        a -> records(a, Collections.singletonList(a.get(0))))
+                .acceptsNulls()
+                .stable();
+        d.setReturning(
+                        both("json_to_recordset(json) -> setof record"),
+                        "Converts an array of objects to rows. Needs a column definition list.",
+                        a -> records(a, JsonValues.elements(a.value(0))))
+                .stable();
+    }
+
+    private static void declareTests(Declarations d) {
+        d.scalar(
+                "@> jsonb_contains(jsonb, jsonb) -> boolean",
+                "Tests whether the first value contains the second.",
+                a -> JsonbOperations.contains(jsonb(a, 0), jsonb(a, 1), a::checkCancelled));
+        d.scalar(
+                "<@ jsonb_contained(jsonb, jsonb) -> boolean",
+                "Tests whether the second value contains the first.",
+                a -> JsonbOperations.contains(jsonb(a, 1), jsonb(a, 0), a::checkCancelled));
+        d.scalar(
+                "? jsonb_exists(jsonb, text) -> boolean",
+                "Tests for a top-level key or array element.",
+                a -> JsonbOperations.keys(jsonb(a, 0)).contains(a.text(1)));
+        d.scalar(
+                "?| jsonb_exists_any(jsonb, text[]) -> boolean",
+                "Tests whether any of the keys exists.",
+                a -> !Collections.disjoint(JsonbOperations.keys(jsonb(a, 0)), keys(a)));
+        d.scalar(
+                "?& jsonb_exists_all(jsonb, text[]) -> boolean",
+                "Tests whether all of the keys exist.",
+                a -> JsonbOperations.keys(jsonb(a, 0)).containsAll(keys(a)));
+    }
+
+    private static void declareEditing(Declarations d) {
+        d.scalar(
+                "|| jsonb_concat(jsonb, jsonb) -> jsonb",
+                "Merges two objects, or concatenates other values into an array.",
+                a -> JsonbOperations.concat(jsonb(a, 0), jsonb(a, 1)));
+        d.scalar(
+                "-(jsonb, text) -> jsonb; -(jsonb, text[]) -> jsonb",
+                "Removes keys or string elements.",
+                a -> JsonbOperations.removeKeys(jsonb(a, 0), keys(a)));
+        d.scalar(
+                "-(jsonb, integer) -> jsonb",
+                "Removes an array element.",
+                a -> JsonbOperations.removeElement(jsonb(a, 0), a.integer(1)));
+        d.scalar(
+                "#- jsonb_delete_path(jsonb, text[]) -> jsonb",
+                "Removes the value at a path.",
+                a -> JsonbOperations.remove(jsonb(a, 0), path(a)));
+        d.scalar(
+                "jsonb_set(jsonb, path text[], replacement jsonb, create_if_missing boolean = true) -> jsonb",
+                "Sets the value at a path.",
+                a -> set(a, jsonb(a, 2)));
+        d.scalar(
+                        "jsonb_set_lax(jsonb, path text[], replacement jsonb, create_if_missing boolean = true,"
+                                + " null_value_treatment text = 'use_json_null') -> jsonb",
+                        "Sets the value at a path, with a choice of how to treat a NULL replacement.",
+                        JsonFunctions::setLax)
+                .acceptsNulls();
+        d.scalar(
+                "jsonb_insert(jsonb, path text[], replacement jsonb, insert_after boolean = false) -> jsonb",
+                "Inserts an element or a new member.",
+                a -> JsonbOperations.edit(
+                        jsonb(a, 0), path(a), a.bool(3) ? Edit.INSERT_AFTER : Edit.INSERT_BEFORE, jsonb(a, 2)));
+        d.scalar(
+                both("json_strip_nulls(target json, strip_in_arrays boolean = false) -> json"),
+                "Removes null members at all levels.",
+                a -> new JsonWriter(a).withoutNulls(a.value(0), a.bool(1)).result());
+    }
+
+    private static void declareConstructors(Declarations d) {
+        d.scalar(
+                        both("to_json(anyelement) -> json"),
+                        "Converts any value.",
+                        a -> new JsonWriter(a).value(a.value(0), a.type(0)).result())
+                .stable();
+        d.scalar(
+                        "array_to_json(anyarray, pretty boolean = false) -> json;"
+                                + " row_to_json(record, pretty boolean = false) -> json",
+                        "Converts an array or a row.",
+                        a -> new JsonWriter(a)
+                                .nested(a.value(0), a.type(0), a.bool(1) ? ",\n " : ",")
+                                .result())
+                .stable();
+        d.scalar(both("json_build_array([any...]) -> json"), "Builds an array.", JsonFunctions::buildArray)
+                .neverNull()
+                .stable();
+        d.scalar(
+                        both("json_build_object([any...]) -> json"),
+                        "Builds an object from alternating keys and values.",
+                        JsonFunctions::buildObject)
+                .neverNull()
+                .stable();
+        d.scalar(
+                both("json_object(text[]) -> json; json_object(keys text[], values text[]) -> json"),
+                "Builds an object of strings. A single array alternates keys and values.",
+                JsonFunctions::objectOfText);
+    }
+
+    private static Json jsonb(Arguments a, int index) {
+        return (Json) a.value(index);
+    }
+
+    /** Returns the strings after the first argument, which are either an array or separate arguments. */
+    private static List<?> path(Arguments a) {
+        return a.value(1) instanceof List<?> array
+                ? array
+                : IntStream.range(1, a.count()).mapToObj(a::value).toList();
+    }
+
+    private static Set<String> keys(Arguments a) {
+        return path(a).stream().filter(Objects::nonNull).map(String.class::cast).collect(Collectors.toSet());
+    }
+
+    private static @Nullable Object follow(Arguments a) {
+        return JsonValues.follow(a.value(0), path(a));
+    }
+
+    private static Iterator<@Nullable Object[]> each(Object object, boolean asText) {
+        return JsonValues.members(object).stream()
+                .<@Nullable Object[]>map(member -> new @Nullable Object[] {
+                    member.getKey(), asText ? JsonValues.text(member.getValue()) : member.getValue()
+                })
+                .iterator();
+    }
+
+    private static Iterator<@Nullable Object[]> records(Arguments a, List<?> objects) {
+        if (a.resultType().equals(ResolvedCall.UNDEFINED_RECORD)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not determine the row type of the result")
+                    .withHint("Call the function in FROM with a column definition list.");
+        }
+        return SeriesFunctions.rows(objects.stream().map(object -> JsonValues.toRow(object, a.resultType(), a.zone())));
+    }
+
+    private static Json set(Arguments a, Json value) {
+        return JsonbOperations.edit(jsonb(a, 0), path(a), a.bool(3) ? Edit.SET : Edit.REPLACE, value);
+    }
+
+    private static @Nullable Json setLax(Arguments a) {
+        if (a.isNull(0) || a.isNull(1) || a.isNull(3)) {
+            return null;
+        }
+        if (!a.isNull(2) && !a.isNull(4)) {
+            return set(a, jsonb(a, 2));
+        }
+        return switch (String.valueOf(a.get(4))) {
+            case "use_json_null" -> set(a, Json.NULL);
+            case "delete_key" -> JsonbOperations.remove(jsonb(a, 0), path(a));
+            case "return_target" -> jsonb(a, 0);
+            case "raise_exception" ->
+                throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "JSON value must not be null");
+            default ->
+                throw JsonValues.invalid("invalid null_value_treatment")
+                        .withHint("Use delete_key, return_target, use_json_null or raise_exception.");
+        };
+    }
+
+    private static Object buildArray(Arguments a) {
+        JsonWriter out = new JsonWriter(a).add("[");
+        for (int i = 0; i < a.count(); i++) {
+            out.add(i == 0 ? "" : ", ").value(a.get(i), a.type(i));
+        }
+        return out.add("]").result();
+    }
+
+    private static Object buildObject(Arguments a) {
+        if (a.count() % 2 != 0) {
+            throw JsonValues.invalid("argument list must have even number of elements")
+                    .withHint("The arguments must alternate keys and values.");
+        }
+        JsonWriter out = new JsonWriter(a).add("{");
+        for (int i = 0; i < a.count(); i += 2) {
+            out.add(i == 0 ? "" : ", ").key(a.get(i), a.type(i)).value(a.get(i + 1), a.type(i + 1));
+        }
+        return out.add("}").result();
+    }
+
+    private static Object objectOfText(Arguments a) {
+        List<@Nullable Object> keys = ArrayFunctions.array(a, 0);
+        List<@Nullable Object> values = ArrayFunctions.array(a, a.count() - 1);
+        int stride = a.count() == 1 ? 2 : 1;
+        if (keys.size() % stride != 0 || keys.size() != values.size()) {
+            throw new TarnException(ErrorCode.ARRAY_SUBSCRIPT_ERROR, "numbers of keys and values must match");
+        }
+        JsonWriter out = new JsonWriter(a).add("{");
+        for (int i = 0; i < keys.size(); i += stride) {
+            if (keys.get(i) == null) {
+                throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "null value not allowed for object key");
+            }
+            out.add(i == 0 ? "" : ", ").key(keys.get(i), SqlType.TEXT).value(values.get(i + stride - 1), SqlType.TEXT);
+        }
+        return out.add("}").result();
+    }
+}

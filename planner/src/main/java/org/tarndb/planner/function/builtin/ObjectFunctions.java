@@ -1,0 +1,330 @@
+package org.tarndb.planner.function.builtin;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.catalog.PgExpressions;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+
+/** Functions that describe the objects of {@code pg_catalog}. They return NULL for an unknown OID. */
+final class ObjectFunctions implements FunctionLibrary {
+    private static final int UTF8_ENCODING = 6;
+    private static final int SIZE_SAMPLE_ROWS = 100;
+
+    /** The implementation of a function that has no result for an unknown object. */
+    @FunctionalInterface
+    interface Lookup {
+        Optional<?> apply(Arguments a);
+    }
+
+    @Override
+    public String title() {
+        return "Catalog objects";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        casts(d);
+        visibility(d);
+        definitions(d);
+        comments(d);
+        sizes(d);
+        absentFeatures(d);
+        lookup(
+                d,
+                "pg_get_userbyid(oid) -> text",
+                "Name of a user.",
+                a -> Optional.ofNullable(objects(a).user(a.integer(0)))
+                        .map(UserDef::name)
+                        .or(() -> Optional.of("unknown (OID=" + a.integer(0) + ")")));
+        d.scalar(
+                "pg_encoding_to_char(integer) -> text",
+                "Name of an encoding.",
+                a -> a.integer(0) == UTF8_ENCODING ? "UTF8" : "");
+        d.setReturning(
+                "pg_get_keywords() -> table(word text, catcode text, catdesc text)",
+                "The SQL keywords.",
+                a -> keywords());
+    }
+
+    static void lookup(Declarations d, String signature, String description, Lookup lookup) {
+        d.scalar(signature, description, a -> lookup.apply(a).orElse(null))
+                .mayReturnNull()
+                .stable();
+    }
+
+    private static void casts(Declarations d) {
+        for (OidAlias alias : OidAlias.values()) {
+            String type = alias.type().shortName();
+            d.scalar(
+                            type + "(T) -> " + type + " for text, oid",
+                            "Implements `::" + type + "`.",
+                            a -> new OidCasts(alias, names(a)).require(a.value(0)))
+                    .stable();
+            lookup(
+                    d,
+                    "to_" + type + "(text) -> " + type,
+                    "Like the cast, but null for an unknown name.",
+                    a -> new OidCasts(alias, names(a)).find(a.value(0)));
+        }
+    }
+
+    private static void visibility(Declarations d) {
+        lookup(
+                d,
+                "pg_table_is_visible(oid) -> boolean",
+                "Whether the search path finds a relation.",
+                a -> relation(a, 0).map(relation -> names(a).isVisible(relation.name())));
+        lookup(
+                d,
+                "pg_type_is_visible(oid) -> boolean",
+                "Whether the search path finds a type.",
+                a -> type(a).map(type -> names(a).isVisible(type)));
+        lookup(
+                d,
+                "pg_function_is_visible(oid) -> boolean",
+                "True for every function.",
+                a -> function(a).map(function -> true));
+        d.scalar(
+                        "pg_my_temp_schema() -> oid",
+                        "The session's temporary schema, or 0.",
+                        a -> objects(a).schemas().getOrDefault(names(a).path().expand(SearchPath.TEMPORARY_ALIAS), 0L))
+                .stable();
+        d.scalar(
+                        "pg_is_other_temp_schema(oid) -> boolean",
+                        "Whether a schema belongs to another session.",
+                        a -> !names(a).path()
+                                .canAccess(Objects.requireNonNullElse(objects(a).schema(a.integer(0)), "")))
+                .stable();
+    }
+
+    private static void definitions(Declarations d) {
+        d.scalar(
+                        "format_type(oid, modifier integer) -> text",
+                        "SQL name of a type.",
+                        a -> a.isNull(0)
+                                ? null
+                                : type(a).map(type -> names(a).printType(type, (Long) a.get(1)))
+                                        .orElse(a.integer(0) == 0 ? "-" : "???"))
+                .acceptsNulls()
+                .stable();
+        d.scalar(
+                        "pg_get_expr(expression text, relation oid, pretty boolean = false) -> text",
+                        "Text of an expression from a catalog view.",
+                        a -> PgExpressions.print(a.text(0), a.bool(2)))
+                .stable();
+        lookup(
+                d,
+                "pg_get_indexdef(oid, position integer = 0, pretty boolean = false) -> text",
+                "Definition of an index, or of one of its columns.",
+                a -> relation(a, 0)
+                        .filter(relation -> relation.index() != null)
+                        .map(index -> indexDefinition(a, index)));
+        lookup(
+                d,
+                "pg_get_constraintdef(oid, pretty boolean = false) -> text",
+                "Definition of a constraint.",
+                a -> Optional.ofNullable(objects(a).constraint(a.integer(0)))
+                        .map(constraint -> constraint.definition(names(a), a.bool(1))));
+        lookup(
+                d,
+                "pg_get_viewdef(regclass [, pretty boolean]) -> text",
+                "Query of a view.",
+                a -> relation(a, 0).map(relation -> relation.object() instanceof ViewDef view ? view.sql() : null));
+        lookup(
+                d,
+                "pg_get_serial_sequence(regclass, column_name text) -> text",
+                "Name of the sequence that a column owns.",
+                a -> relation(a, 0).map(PgRelation::object).map(table -> serialSequence(a, table)));
+        lookup(
+                d,
+                "pg_get_function_result(oid) -> text",
+                "Result type of a function.",
+                a -> function(a).map(PgFunctions::printResult));
+        lookup(
+                d,
+                "pg_get_function_arguments pg_get_function_identity_arguments(oid) -> text",
+                "Parameters of a function.",
+                a -> function(a).map(function -> PgFunctions.print(function.parameters())));
+    }
+
+    private static void comments(Declarations d) {
+        lookup(
+                d,
+                "obj_description shobj_description(oid [, catalog text]) -> text",
+                "Comment on an object.",
+                a -> a.count() > 1 && a.text(1).equals("pg_proc")
+                        ? function(a).map(FunctionInfo::description)
+                        : comment(a, 0));
+        lookup(
+                d,
+                "col_description(oid, position integer) -> text",
+                "Comment on a column.",
+                a -> comment(a, a.integer(1)));
+    }
+
+    private static void sizes(Declarations d) {
+        lookup(
+                d,
+                "pg_relation_size pg_table_size(regclass) -> bigint",
+                "Estimated bytes of a table or index, before compression.",
+                a -> relation(a, 0).map(relation -> size(a, relation)));
+        lookup(
+                d,
+                "pg_indexes_size(regclass) -> bigint",
+                "Estimated bytes of a table's indexes.",
+                a -> relation(a, 0).map(table -> indexesSize(a, table)));
+        lookup(
+                d,
+                "pg_total_relation_size(regclass) -> bigint",
+                "Estimated bytes of a table and its indexes.",
+                a -> relation(a, 0).map(table -> size(a, table) + indexesSize(a, table)));
+        d.scalar(
+                        "pg_database_size(T) -> bigint for text, oid",
+                        "Estimated bytes of all tables and indexes.",
+                        a -> objects(a)
+                                .relations()
+                                .mapToLong(relation -> size(a, relation))
+                                .sum())
+                .stable();
+    }
+
+    /** Declares the functions on kinds of objects that a Tarn database never contains. */
+    private static void absentFeatures(Declarations d) {
+        lookup(
+                d,
+                "pg_get_triggerdef pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_function_sqlbody(oid) -> text",
+                "Always null.",
+                a -> Optional.empty());
+        d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
+        d.scalar(
+                "pg_relation_is_publishable(regclass) -> boolean",
+                "False: there is no logical replication.",
+                a -> false);
+        d.setReturning(
+                "pg_partition_ancestors(regclass) -> table(relid regclass); pg_available_extensions() -> table(name text, default_version text, comment text)",
+                "No rows.",
+                a -> Collections.emptyIterator());
+    }
+
+    static PgObjects objects(Arguments a) {
+        SessionCatalog session = SystemFunctions.services(a).catalog();
+        return session.describe(session.catalog());
+    }
+
+    private static PgNames names(Arguments a) {
+        return new PgNames(objects(a), a.context().session().searchPath());
+    }
+
+    static Optional<PgRelation> relation(Arguments a, int index) {
+        return Optional.ofNullable(
+                objects(a).relation(a.value(index) instanceof NamedOid named ? named.oid() : a.integer(index)));
+    }
+
+    private static Optional<PgType> type(Arguments a) {
+        return Optional.ofNullable(objects(a).type(a.integer(0)));
+    }
+
+    private static Optional<FunctionInfo> function(Arguments a) {
+        return Optional.ofNullable(PgFunctions.byOid().get(a.integer(0)));
+    }
+
+    private static Optional<String> comment(Arguments a, long column) {
+        return Optional.ofNullable(objects(a).description(a.integer(0), column)).map(PgObjects.Description::text);
+    }
+
+    private static String indexDefinition(Arguments a, PgRelation index) {
+        int position = (int) a.integer(1);
+        if (position == 0) {
+            return index.indexDefinition(names(a), a.bool(2));
+        }
+        return position < 0 || position > index.columns().size() ? "" : index.indexColumn(position - 1);
+    }
+
+    private static @Nullable String serialSequence(Arguments a, SchemaObject table) {
+        if (table.ordinalOf(a.text(1)) < 0) {
+            throw OidCasts.undefined(
+                    ErrorCode.UNDEFINED_COLUMN, "column \"" + a.text(1) + "\" of relation", table.name());
+        }
+        SequenceDef sequence = objects(a).catalog().sequenceOf(table, a.text(1));
+        return sequence == null ? null : PgNames.qualified(sequence.name());
+    }
+
+    private static long indexesSize(Arguments a, PgRelation table) {
+        return objects(a)
+                .relations('i')
+                .filter(index -> table.kind() == 'r'
+                        && index.table().id() == table.table().id())
+                .mapToLong(index -> size(a, index))
+                .sum();
+    }
+
+    /** Extrapolates the committed size from the first entries. A primary key takes no space besides its table. */
+    private static long size(Arguments a, PgRelation relation) {
+        a.checkCancelled();
+        ReadView data = SystemFunctions.services(a).catalog().confirmed();
+        TableDef table = relation.object() == null
+                ? null
+                : data.catalog().table(relation.object().id());
+        if (table == null) {
+            return 0;
+        }
+        TableView view = data.table(table);
+        if (relation.index() == null) {
+            return view.estimate(KeyRange.all()) * averageBytes(view.scan(KeyRange.all(), false));
+        }
+        IndexDef index = table.index(relation.index().id());
+        return index == null || !index.isActive()
+                ? 0
+                : view.estimate(index, KeyRange.all()) * averageBytes(view.scanEntries(index, KeyRange.all(), false));
+    }
+
+    private static long averageBytes(RowCursor rows) {
+        long bytes = 0;
+        int count = 0;
+        for (; count < SIZE_SAMPLE_ROWS && rows.next(); count++) {
+            bytes += rows.key().length + rows.row().length;
+        }
+        return bytes / Math.max(1, count);
+    }
+
+    private static Iterator<@Nullable Object[]> keywords() {
+        SortedMap<String, @Nullable Object[]> rows = new TreeMap<>();
+        for (boolean reserved : List.of(true, false)) {
+            for (String word : Identifiers.keywords(reserved)) {
+                rows.put(word, new @Nullable Object[] {
+                    TextFunctions.lower(word), reserved ? "R" : "U", reserved ? "reserved" : "unreserved"
+                });
+            }
+        }
+        return rows.values().iterator();
+    }
+}

@@ -1,0 +1,140 @@
+package org.tarndb.planner.function.builtin;
+
+import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
+import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/** The functions that test privileges. Their arguments are an optional user, an object and a list of privileges. */
+final class PrivilegeFunctions implements FunctionLibrary {
+    private static final String GRANT_OPTION = " with grant option";
+
+    @Override
+    public String title() {
+        return "Privileges";
+    }
+
+    @Override
+    public void declare(Declarations d) {
+        lookup(
+                d,
+                signatures("has_table_privilege has_any_column_privilege", "regclass"),
+                "Whether a user has one of the listed privileges on a table or view.",
+                a -> onRelation(a, ObjectKind.TABLE));
+        lookup(
+                d,
+                signatures("has_sequence_privilege", "regclass"),
+                "The same for a sequence.",
+                a -> onRelation(a, ObjectKind.SEQUENCE));
+        lookup(
+                d,
+                signatures("has_schema_privilege", "text, oid"),
+                "The same for a schema.",
+                a -> schema(a).map(name -> has(a, ObjectKind.SCHEMA, ObjectAddress.schema(name))));
+        lookup(
+                d,
+                signatures("has_database_privilege", "text, oid"),
+                "The same for the database.",
+                a -> Optional.of(object(a))
+                        .filter(Set.<Object>of(Catalog.SQL_NAME, PgObjects.DATABASE_OID)::contains)
+                        .map(database -> has(a, ObjectKind.DATABASE, ObjectAddress.DATABASE)));
+        d.scalar(
+                signatures("has_type_privilege has_function_privilege", "text, oid"),
+                "True: every user may use types and functions.",
+                a -> true);
+        d.scalar(
+                        signatures("pg_has_role", "text, oid"),
+                        "Whether a user is the role itself or an administrator.",
+                        a -> user(a).isAdministrator() || Objects.equals(userId(a, object(a)), user(a).userId()))
+                .stable();
+    }
+
+    private static String signatures(String names, String objectTypes) {
+        return Stream.of("", "user text, ", "user oid, ")
+                .map(user -> names + "(" + user + "T, privileges text) -> boolean for " + objectTypes)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static Object object(Arguments a) {
+        return a.value(a.count() - 2);
+    }
+
+    private static Authorizer user(Arguments a) {
+        if (a.count() == 2) {
+            return SystemFunctions.services(a).authorizer();
+        }
+        Long id = userId(a, a.value(0));
+        if (id == null) {
+            throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", a.value(0));
+        }
+        return new Authorizer(objects(a).catalog(), id);
+    }
+
+    private static @Nullable Long userId(Arguments a, Object nameOrOid) {
+        if (nameOrOid.equals("public")) {
+            return UserDef.PUBLIC_ID;
+        }
+        UserDef user = nameOrOid instanceof Long oid
+                ? objects(a).user(oid)
+                : objects(a).catalog().access().user((String) nameOrOid);
+        return user == null ? null : user.id();
+    }
+
+    private static Optional<String> schema(Arguments a) {
+        if (object(a) instanceof Long oid) {
+            return Optional.ofNullable(objects(a).schema(oid));
+        }
+        String name = (String) object(a);
+        if (!objects(a).schemas().containsKey(name)) {
+            throw OidCasts.undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", name);
+        }
+        return Optional.of(name);
+    }
+
+    private static Optional<Boolean> onRelation(Arguments a, ObjectKind kind) {
+        return ObjectFunctions.relation(a, a.count() - 2)
+                .map(relation -> has(a, kind, relation.object() == null ? null : ObjectAddress.of(relation.object())));
+    }
+
+    /** Tests the listed privileges on an object, which is null for a system view. */
+    private static boolean has(Arguments a, ObjectKind kind, @Nullable ObjectAddress object) {
+        boolean result = false;
+        for (String item : TextFunctions.lower(a.text(a.count() - 1)).split(",", -1)) {
+            Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
+            if (privilege == null || !Privilege.allFor(kind).contains(privilege)) {
+                throw new TarnException(
+                        ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + item.strip() + "\"");
+            }
+            result |= object == null
+                    ? privilege == Privilege.SELECT
+                    : has(user(a), object, privilege, item.contains(GRANT_OPTION));
+        }
+        return result;
+    }
+
+    private static boolean has(Authorizer user, ObjectAddress object, Privilege privilege, boolean grantOption) {
+        if (grantOption) {
+            return user.isAdministrator() || user.catalog().access().acl(object).canGrant(user.userId(), privilege);
+        }
+        return object.kind() == ObjectKind.SCHEMA
+                ? user.hasOnSchema(object.name(), privilege)
+                : user.has(object, privilege);
+    }
+}

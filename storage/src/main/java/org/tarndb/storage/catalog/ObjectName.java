@@ -1,0 +1,26 @@
+package org.tarndb.storage.catalog;
+
+import org.tarndb.storage.error.TarnException;
+
+/** A schema-qualified name, after case folding. */
+public record ObjectName(String schema, String name) {
+    /** Returns whether the name is in the temporary schema of a session. */
+    public boolean isTemporary() {
+        return SearchPath.isTemporary(schema);
+    }
+
+    /** Identifies a constraint of this table in an error. */
+    public TarnException.Subject constraintSubject(String constraint) {
+        return new TarnException.Subject(schema, name, null, constraint);
+    }
+
+    /** Identifies a column of this table in an error. */
+    public TarnException.Subject columnSubject(String column) {
+        return new TarnException.Subject(schema, name, column, null);
+    }
+
+    @Override
+    public String toString() {
+        return schema.equals(Catalog.DEFAULT_SCHEMA) ? name : schema + "." + name;
+    }
+}

@@ -1,0 +1,253 @@
+package org.tarndb.txn.schema;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.TableAlterations;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.constraint.ReferencedKey;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.CatalogLocks;
+import org.tarndb.txn.ddl.TableAlteration;
+import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.VersionReadView;
+
+/**
+ * The implementation of ALTER TABLE.
+ *
+ * <p>Every action excludes the table's writers. Actions that scan or rewrite rows also wait for prepared commits.
+ */
+final class TableEditor {
+    private final TransactionState transaction;
+    private final RunningStatement statement;
+    private final SchemaEditor schema;
+
+    TableEditor(RunningStatement statement, SchemaEditor schema) {
+        this.transaction = statement.transaction();
+        this.statement = statement;
+        this.schema = schema;
+    }
+
+    TableDef alter(TableDef planned, TableAlteration alteration) {
+        schema.lock(planned);
+        TableDef table = statement.currentTable(planned);
+        if (alteration instanceof TableAlteration.AddColumn add) {
+            addColumn(table, add);
+        } else if (alteration instanceof TableAlteration.DropColumn drop) {
+            dropColumn(table, drop);
+        } else if (alteration instanceof TableAlteration.ChangeColumn changed) {
+            changeColumn(table, changed);
+        } else if (alteration instanceof TableAlteration.ChangeType changed) {
+            changeType(table, changed);
+        } else if (alteration instanceof TableAlteration.Rename rename) {
+            rename(table, rename);
+        } else if (alteration instanceof TableAlteration.ChangePrimaryKey changed) {
+            changePrimaryKey(table, changed);
+        }
+        return statement.currentTable(planned);
+    }
+
+    private void addColumn(TableDef table, TableAlteration.AddColumn add) {
+        ColumnDef column = add.column();
+        if (!column.nullable() && add.missingValue() == null) {
+            allRows(table).requireEmpty(column);
+        }
+        schema.changeTable(
+                table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
+    }
+
+    private void dropColumn(TableDef table, TableAlteration.DropColumn drop) {
+        int ordinal = drop.ordinal();
+        if (table.columns().size() == 1) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot drop column \"" + table.columns().get(0).name()
+                                    + "\" because it is the only column of table \"" + table.name() + "\"")
+                    .withHint("Drop the table instead.");
+        }
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.columns().contains(ordinal)) {
+                schema.dropForeignKey(table, key);
+            }
+        }
+        String column = "column \"" + table.columns().get(ordinal).name() + "\" of " + table.describe();
+        for (IndexEntries index : statement.currentTable(table).entries()) {
+            if (index.usesColumn(ordinal) && !index.index().isReplacement()) {
+                schema.dropIndex(table, index.index(), column, drop.cascade());
+            }
+        }
+        drop.checks().forEach(check -> statement.changeCatalog(new CatalogChange.DropCheck(table.id(), check)));
+        if (table.primaryKey().contains(ordinal)) {
+            schema.dropPrimaryKey(table, column, drop.cascade());
+        }
+        TableDef current = statement.currentTable(table);
+        schema.changeTable(
+                current.id(), new TableChange.DropColumn(current.layout().schemaId(), ordinal));
+    }
+
+    private void changeColumn(TableDef table, TableAlteration.ChangeColumn changed) {
+        int ordinal = changed.ordinal();
+        ColumnDef column = changed.column();
+        ColumnDef before = table.columns().get(ordinal);
+        if (before.equals(column)
+                && changed.checks().isEmpty()
+                && changed.shapes().isEmpty()) {
+            return;
+        }
+        if (column.nullable() && table.primaryKey().contains(ordinal)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_TABLE_DEFINITION,
+                    "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
+        }
+        if (before.nullable() && !column.nullable()) {
+            allRows(table).requireNotNull(ordinal);
+        }
+        if (!before.name().equals(column.name())) {
+            requireNoNewIndex(table, ordinal, changed.shapes());
+        }
+        schema.changeTable(
+                table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
+        statement.currentTable(table).entries().forEach(IndexEntries::compile);
+        changed.checks().forEach(check -> statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check)));
+    }
+
+    /** Detects an index created since planning, whose expressions still use the old column name. */
+    private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
+        for (IndexEntries index : table.entries()) {
+            if (index.usesInExpression(ordinal)
+                    && !shapes.containsKey(index.index().id())) {
+                throw statement.concurrentAlteration(table);
+            }
+        }
+    }
+
+    private void changeType(TableDef table, TableAlteration.ChangeType changed) {
+        int ordinal = changed.ordinal();
+        ColumnDef before = table.columns().get(ordinal);
+        ColumnDef column = before.withType(changed.type());
+        if (changed.using() == null && before.equals(column)) {
+            return;
+        }
+        // A CHECK constraint may evaluate differently if the type kind or collation changes, which forces a rewrite.
+        boolean checksHold = table.checks().isEmpty()
+                || (before.type().kind() == column.type().kind()
+                        && Collation.of(before.type()) == Collation.of(column.type()));
+        if (changed.using() == null && checksHold && TableAlterations.isReadableAs(table, ordinal, column.type())) {
+            schema.changeTable(
+                    table.id(),
+                    new TableChange.ChangeColumn(
+                            table.layout().schemaId(), ordinal, column, Collections.emptySortedMap()));
+            return;
+        }
+
+        List<ColumnDef> columns = new ArrayList<>(table.columns());
+        columns.set(ordinal, column);
+        TableRewriter rows = allRows(table);
+        Catalog original = statement.catalog();
+        Set<ForeignKeyReference> keys = foreignKeysOn(statement.currentTable(table), ordinal);
+        keys.forEach(this::suspend);
+        rows.rewrite(columns, table.primaryKey(), table.primaryKeyName(), rows.conversion(changed, column));
+        keys.forEach(key -> restore(key, original));
+    }
+
+    /** Returns the foreign keys that have the column on either side. */
+    private Set<ForeignKeyReference> foreignKeysOn(TableDef table, int ordinal) {
+        Map<Long, ForeignKeyReference> keys = new LinkedHashMap<>();
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (key.columns().contains(ordinal)) {
+                keys.put(key.id(), new ForeignKeyReference(table, key));
+            }
+        }
+        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+            if (ReferencedKey.columnsOf(table, reference.key()).contains(ordinal)) {
+                keys.put(reference.key().id(), reference);
+            }
+        }
+        return new LinkedHashSet<>(keys.values());
+    }
+
+    /** Removes a foreign key, but not its index, for the duration of a rewrite. */
+    private void suspend(ForeignKeyReference reference) {
+        schema.lockBothTables(reference);
+        statement.changeCatalog(new CatalogChange.DropForeignKey(
+                reference.table().id(), reference.key().id()));
+    }
+
+    private void restore(ForeignKeyReference reference, Catalog original) {
+        ForeignKeyDef key = reference.key();
+        TableDef table = statement.currentTable(reference.table());
+        TableDef referenced = Objects.requireNonNull(statement.catalog().table(key.referencedTableId()));
+        List<Integer> targets = ReferencedKey.columnsOf(referenced, key);
+        for (int i = 0; i < targets.size(); i++) {
+            ReferencedKey.requireCompatible(table, key.columns().get(i), referenced, targets.get(i), key.name());
+        }
+        schema.addAndValidate(table, key);
+        ObjectAddress address = ObjectAddress.constraint(table, key.name());
+        schema.setComment(address, original.comment(address));
+    }
+
+    private void rename(TableDef table, TableAlteration.Rename rename) {
+        ObjectName name = rename.name();
+        statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
+        schema.reserveName(name);
+        if (!name.schema().equals(table.name().schema())) {
+            schema.reserveKeyNames(table, name.schema());
+        }
+        schema.changeTable(table.id(), new TableChange.Rename(name));
+    }
+
+    private void changePrimaryKey(TableDef table, TableAlteration.ChangePrimaryKey changed) {
+        if (table.hasPrimaryKey() && !changed.columns().isEmpty()) {
+            throw new TarnException(
+                            ErrorCode.INVALID_TABLE_DEFINITION,
+                            "multiple primary keys for table \"" + table.name() + "\" are not allowed")
+                    .withDetail("The existing primary key is \"" + table.primaryKeyName() + "\".");
+        }
+        if (!changed.columns().isEmpty()) {
+            schema.reserveName(new ObjectName(table.name().schema(), changed.name()));
+            schema.reserveConstraintName(table, changed.name());
+        }
+        TableRewriter rows = allRows(table);
+        List<ColumnDef> columns = new ArrayList<>(table.columns());
+        for (int ordinal : changed.columns()) {
+            rows.requireNotNull(ordinal);
+            columns.set(ordinal, columns.get(ordinal).withNullable(false));
+        }
+        rows.rewrite(
+                columns,
+                changed.columns(),
+                changed.name(),
+                (row, key) -> table.layout().decode(row));
+    }
+
+    /** Waits for prepared commits and returns access to all rows of the locked table. */
+    private TableRewriter allRows(TableDef table) {
+        statement.awaitDecided(statement.tip());
+        DatabaseVersion tip = statement.tip();
+        if (statement.isStale(table, tip)) {
+            throw VersionReadView.staleTableError(table);
+        }
+        transaction.advanceReadVersion(tip);
+        return new TableRewriter(statement, tip, table);
+    }
+}
