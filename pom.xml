@@ -32,9 +32,9 @@
     <module>extensions/snapshots-s3</module>
     <module>extensions/server</module>
     <module>cli</module>
-    <module>extensions/remote-shell</module>
-    <module>extensions/snapshots-demo</module>
-    <module>extensions/cluster-demo</module>
+    <module>cli/remote-shell</module>
+    <module>cli/snapshots-demo</module>
+    <module>cli/cluster-demo</module>
     <module>extensions/hibernate</module>
     <module>extensions/flyway</module>
     <module>extensions/liquibase</module>
@@ -42,6 +42,7 @@
     <module>examples</module>
     <module>examples/spring-boot</module>
     <module>testing/benchmarks</module>
+    <module>testing/cluster</module>
     <module>testing/conformance</module>
     <module>packaging/bom</module>
     <module>packaging/jdbc-all</module>
