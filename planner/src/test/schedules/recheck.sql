@@ -205,3 +205,39 @@ a: COMMIT
 --> b: 1
 a: SELECT * FROM t ORDER BY id
 --> a: [[1, 2]]
+
+-- A new enum label does not make a waiting statement repeat its side effects.
+a: CREATE TYPE state AS ENUM ('new'); CREATE SEQUENCE s; CREATE TABLE t (id int PRIMARY KEY, state state, n bigint)
+a: INSERT INTO t VALUES (1, 'new', 0), (2, 'new', 0)
+--> a: 2
+a: BEGIN; UPDATE t SET n = 1 WHERE id = 2
+--> a: 1
+b: WITH u AS (UPDATE t SET n = n + CASE id WHEN 1 THEN nextval('s') ELSE 10 END RETURNING n) SELECT sum(n) FROM u
+--> b waits
+c: ALTER TYPE state ADD VALUE 'old'
+a: COMMIT
+--> b: [[12]]
+c: SELECT nextval('s')
+--> c: [[2]]
+
+-- A waiting statement returns a label that was added during its wait.
+a: CREATE TYPE state AS ENUM ('new'); CREATE TABLE t (id int PRIMARY KEY, state state, states state[], n int)
+a: INSERT INTO t VALUES (1, 'new', '{}', 0)
+--> a: 1
+a: BEGIN; UPDATE t SET n = 1
+--> a: 1
+b: UPDATE t SET n = n + 1 RETURNING state::text, states::text, n
+--> b waits
+c: ALTER TYPE state ADD VALUE 'old'
+a: UPDATE t SET states = '{old}'; COMMIT
+--> b: [[new, {old}, 2]]
+
+a: CREATE TYPE state AS ENUM ('new'); CREATE TABLE t (id int PRIMARY KEY, state state); INSERT INTO t VALUES (1, 'new')
+--> a: 1
+a: BEGIN; DELETE FROM t; INSERT INTO t VALUES (1, 'new')
+--> a: 1
+b: INSERT INTO t VALUES (1) ON CONFLICT (id) DO UPDATE SET id = 1 RETURNING state::text
+--> b waits
+c: ALTER TYPE state ADD VALUE 'old'
+a: UPDATE t SET state = 'old'; COMMIT
+--> b: [[old]]

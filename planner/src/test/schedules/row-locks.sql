@@ -169,3 +169,72 @@ b: SELECT id FROM chore ORDER BY id FOR UPDATE SKIP LOCKED
 --> b: []
 a: DECLARE held CURSOR WITH HOLD FOR SELECT * FROM chore FOR UPDATE
 --> a: error 0A000
+
+-- At REPEATABLE READ, a foreign key needs a parent that is in the read snapshot.
+a: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE, n int); INSERT INTO p SELECT i, i, 0 FROM generate_series(1, 5) i
+--> a: 5
+a: CREATE TABLE c (id int REFERENCES p, u int REFERENCES p (u), late int REFERENCES p DEFERRABLE INITIALLY DEFERRED)
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM c
+--> a: [[0]]
+b: INSERT INTO p VALUES (6, 6, 0); UPDATE p SET n = 1 WHERE id = 1
+--> b: 1
+a: INSERT INTO c VALUES (1, 1, 1)
+--> a: 1
+a: INSERT INTO c (id) VALUES (6)
+--> a: error 23503
+a: ROLLBACK; BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM c
+--> a: [[0]]
+b: INSERT INTO p VALUES (7, 7, 0)
+--> b: 1
+a: INSERT INTO c (u) VALUES (7)
+--> a: error 23503
+a: ROLLBACK; BEGIN ISOLATION LEVEL REPEATABLE READ; INSERT INTO c (late) VALUES (8)
+--> a: 1
+b: INSERT INTO p VALUES (8, 8, 0)
+--> b: 1
+a: COMMIT
+--> a: error 23503
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM c
+--> a: [[0]]
+b: DELETE FROM p WHERE id = 2
+--> b: 1
+a: INSERT INTO c (id) VALUES (2)
+--> a: error 40001
+a: ROLLBACK; BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM c
+--> a: [[0]]
+b: BEGIN; DELETE FROM p WHERE id = 3; INSERT INTO p VALUES (3, 3, 0)
+--> b: 1
+a: INSERT INTO c (u) VALUES (3)
+--> a waits
+b: COMMIT
+--> a: error 40001
+a: ROLLBACK; BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM c
+--> a: [[0]]
+b: UPDATE p SET u = 40 WHERE id = 4; INSERT INTO p VALUES (9, 4, 0)
+--> b: 1
+a: INSERT INTO c (u) VALUES (4)
+--> a: error 40001
+
+-- A foreign key on a unique index that is newer than the read snapshot.
+a: CREATE TABLE p (id int PRIMARY KEY, u int); INSERT INTO p VALUES (1, 1)
+--> a: 1
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1
+--> a: [[1]]
+b: INSERT INTO p VALUES (2, 2)
+--> b: 1
+a: CREATE UNIQUE INDEX ON p (u); CREATE TABLE c (u int REFERENCES p (u)); INSERT INTO c VALUES (1)
+--> a: 1
+a: INSERT INTO c VALUES (2)
+--> a: error 23503
+
+-- FOR KEY SHARE at REPEATABLE READ accepts an updated row, but not another row with the same key.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0)
+--> a: 2
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t
+--> a: [[2]]
+b: UPDATE t SET n = 1 WHERE id = 1; DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 1)
+--> b: 1
+a: SELECT * FROM t WHERE id = 1 FOR KEY SHARE
+--> a: [[1, 0]]
+a: SELECT * FROM t WHERE id = 2 FOR KEY SHARE
+--> a: error 40001

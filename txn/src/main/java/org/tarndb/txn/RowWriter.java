@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import static org.tarndb.storage.codec.RowLayout.sameVersion;
 
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -10,16 +11,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
@@ -31,7 +32,6 @@ import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
-import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
@@ -172,11 +172,15 @@ public final class RowWriter {
     /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
     private void recordMove(TableDef table, byte[] key, byte[] newKey) {
         // A row ID is never reused.
-        if (table.hasPrimaryKey() && !statement.isOnlyWriter(table)) {
+        if (table.hasPrimaryKey()) {
             if (newKeys == null) {
                 newKeys = new HashMap<>();
             }
-            newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
+            if (statement.isOnlyWriter(table)) {
+                newKeys.put(LockKey.table(table.id()), KeyMoves.DELETED);
+            } else {
+                newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
+            }
         }
     }
 
@@ -209,7 +213,7 @@ public final class RowWriter {
     static void requireVisible(TransactionState transaction, ReadView view, TableDef table, byte[] key, byte[] row) {
         if (transaction.isolation() == IsolationLevel.SERIALIZABLE
                 && !sameVersion(view.table(table).get(key), row)) {
-            throw concurrentUpdate(table, key);
+            throw RunningStatement.concurrentUpdate(table, key);
         }
     }
 
@@ -217,7 +221,7 @@ public final class RowWriter {
     private void requireAbsentInSnapshot(TableDef table, byte[] key) {
         if (transaction.isolation() != IsolationLevel.READ_COMMITTED
                 && statement.rowIn(view.version(), table, key) != null) {
-            throw concurrentUpdate(table, key);
+            throw RunningStatement.concurrentUpdate(table, key);
         }
     }
 
@@ -313,27 +317,44 @@ public final class RowWriter {
             return new LockedRow(key, row);
         }
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
-            if (table != planned && !enumsOf(table).equals(enumsOf(planned))) {
-                throw StatementRestart.INSTANCE; // The newest version may have a label that the plan does not know.
+            LockedRow newest = lockNewestVersion(table, key, mode, wait, lockCount);
+            if (newest.row() != null) {
+                requireKnownLabels(planned, newest.row());
             }
-            return lockNewestVersion(table, key, mode, wait, lockCount);
+            return newest;
         }
         if (own == null) {
-            throw concurrentUpdate(table, key);
+            throw RunningStatement.concurrentUpdate(table, key);
         }
         return new LockedRow(key, null);
     }
 
-    /** Returns whether a changed row has kept its keys. Only READ COMMITTED detects another row with the same keys. */
+    /** Returns whether a changed row is still the same row, with the same keys. */
     private boolean keepsKeys(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         LockKey row = LockKey.row(table.id(), key);
         return !changesKeys(table, oldRow, newRow)
-                && (transaction.isolation() != IsolationLevel.READ_COMMITTED
-                        || statement.keyMoves(row).follow(row) == null);
+                && (transaction.isolation() == IsolationLevel.READ_COMMITTED
+                        ? statement.keyMoves(row).follow(row) == null
+                        : !transaction.mayHaveMoved(row));
     }
 
-    private static List<TypeDef> enumsOf(TableDef table) {
-        return TypeDef.usedBy(table.columns().stream().map(ColumnDef::type).toList());
+    /** Stops the statement if a row has an enum label that was added after planning, which its plan cannot print. */
+    void requireKnownLabels(TableDef planned, byte[] row) {
+        TableDef current = statement.currentTable(planned);
+        for (int i = 0; current != planned && i < planned.columns().size(); i++) {
+            SqlType type = planned.columns().get(i).type();
+            Object value =
+                    type.baseType().kind() == TypeKind.ENUM ? current.layout().get(row, i) : null;
+            try {
+                if (value != null) {
+                    type.format(value, ZoneOffset.UTC);
+                }
+            } catch (TarnException e) {
+                throw statement.restartOr(new TarnException(
+                        ErrorCode.OBJECT_IN_USE,
+                        "enum " + type.baseType() + " was altered while a statement was using it"));
+            }
+        }
     }
 
     /** Follows a locked row to its current key, and releases the locks on the keys that it has left. */
@@ -362,13 +383,6 @@ public final class RowWriter {
             }
             key = newKey;
         }
-    }
-
-    static TarnException concurrentUpdate(TableDef table, byte[] key) {
-        return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                .withDetail("Row " + table.describeKey(key) + " of table \"" + table.name()
-                        + "\" was changed by another transaction.")
-                .withHint("Retry the transaction.");
     }
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
@@ -545,7 +559,7 @@ public final class RowWriter {
             byte[] row = statement.rowIn(tip, table, key);
             if (transaction.isolation() != IsolationLevel.READ_COMMITTED
                     && !sameVersion(statement.rowIn(view.version(), table, key), row)) {
-                throw concurrentUpdate(table, key);
+                throw RunningStatement.concurrentUpdate(table, key);
             }
             if (row != null && !sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
                 transaction.advanceReadVersion(tip);

@@ -203,11 +203,6 @@ public final class Transaction {
             R result = action.get();
             scope.awaitReadsConfirmed();
             return result;
-        } catch (StatementRestart e) {
-            throw rollBackIfFatal(new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                    .withDetail("The cursor cannot continue on the changed table.")
-                    .withHint("Retry the transaction."));
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
@@ -221,8 +216,7 @@ public final class Transaction {
             cancellation.throwIfCancelled();
             StatementScope scope = new StatementScope(state, version, cancellation);
             try {
-                R result = body.run(scope);
-                scope.rows().finish();
+                R result = attempt(body, scope, version, before);
                 state.advanceReadVersion(version);
                 return result;
             } catch (TarnException e) {
@@ -243,6 +237,37 @@ public final class Transaction {
                 }
             }
         }
+    }
+
+    /** Runs the body once. READ COMMITTED restarts DDL that conflicts with an online build that has just started. */
+    private <R> R attempt(
+            StatementBody<R> body, StatementScope scope, DatabaseVersion version, TransactionState.Mark before) {
+        try {
+            R result = body.run(scope);
+            scope.rows().finish();
+            if (hasDdlSince(before)) {
+                state.protectDdl();
+            }
+            return result;
+        } catch (TarnException e) {
+            if (e.code() == ErrorCode.SCHEMA_CHANGED
+                    && isolation() == IsolationLevel.READ_COMMITTED
+                    && hasDdlSince(before)
+                    && context.pipeline.tip().catalog() != version.catalog()) {
+                throw StatementRestart.INSTANCE;
+            }
+            throw e;
+        }
+    }
+
+    private boolean hasDdlSince(TransactionState.Mark mark) {
+        return state.changes().catalogChanges().size()
+                > mark.changes().catalogChanges().size();
+    }
+
+    /** Records that the running statement has had an effect that a restart would repeat. */
+    public void onSideEffect() {
+        state.onSideEffect();
     }
 
     public Savepoint savepoint() {

@@ -203,10 +203,13 @@ public final class Upsert {
             }
         } else if (transaction.isolation() != IsolationLevel.READ_COMMITTED) {
             if (!sameVersion(snapshot.get(key), row)) {
-                throw RowWriter.concurrentUpdate(table, key);
+                throw RunningStatement.concurrentUpdate(table, key);
             }
         } else if (!sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
             transaction.advanceReadVersion(statement.tip());
+        }
+        if (forUpdate) {
+            writer.requireKnownLabels(snapshot.table(), row);
         }
         return new Conflict(key, row);
     }

@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -331,10 +332,12 @@ class AlterTableTest {
         db.load(1, 10);
         TableDef before = db.table();
         Transaction drop = db.begin();
+        Savepoint start = drop.savepoint();
         alter(drop, DROP_B);
+        assertFails(ErrorCode.OBJECT_IN_USE, startBuildOnB());
+        drop.rollbackTo(start);
         db.startBuild("I", false);
-        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(drop::commit));
-        assertEquals("[[1, 10]]", rows());
+        commit(drop);
 
         assertFails(ErrorCode.OBJECT_IN_USE, db.scheduler.actor("type").call(() -> alterAndCommit(B_TO_BIGINT)));
         commitAlteration(DROP_B_CASCADE);
@@ -346,22 +349,44 @@ class AlterTableTest {
                         .call(() -> db.database.builds().start(before, TestDatabase.indexOnB("J", false))));
     }
 
-    /** Widening needs no row rewrite, but the new index has encoded its keys with the old type. */
+    /** Widening needs no row rewrite, but a new index would encode its keys with the old type. */
     @Test
-    void typeChangeConflictsWithConcurrentlyBuiltIndex() {
-        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+    void typeChangeConflictsWithBuildOnThatColumn() {
         db.load(1, 10, 2, 20, 3, 30);
         Transaction typeChange = db.begin();
         alter(typeChange, B_TO_BIGINT);
-        db.startBuild("I", true);
-        db.scheduler.background("tarn-build-I").release();
-        db.scheduler.runUntilIdle();
-        finish();
-        assertFails(ErrorCode.SCHEMA_CHANGED, db.scheduler.actor("commit").call(typeChange::commit));
-        assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
-        assertTrue(db.indexExists("I"));
-        commitAlteration(B_TO_BIGINT);
+        assertFails(ErrorCode.OBJECT_IN_USE, startBuildOnB());
+        commit(typeChange);
         assertEquals("[[1, 10], [2, 20], [3, 30]]", rows());
+    }
+
+    @Test
+    void restartsDropColumnIfBuildStartsDuringTheStatement() {
+        db.scheduler.holdFutureActors(name -> name.startsWith("tarn-build"));
+        db.load(1, 10);
+        Transaction drop = db.begin();
+        List<IndexBuild> builds = new ArrayList<>();
+        db.run(
+                "drop",
+                () -> drop.execute("ALTER TABLE", Cancellation.never(), statement -> {
+                    statement
+                            .schema()
+                            .alterTable(
+                                    Objects.requireNonNull(
+                                            statement.view().catalog().table(TestDatabase.T)),
+                                    DROP_B_CASCADE);
+                    return builds.isEmpty()
+                            && builds.add(db.database.builds().start(db.table(), TestDatabase.indexOnB("I", false)));
+                }));
+        commit(drop);
+        assertFalse(db.indexExists("I"));
+        assertEquals("[[1]]", rows());
+    }
+
+    private Call<?> startBuildOnB() {
+        return db.scheduler
+                .actor("build")
+                .call(() -> db.database.builds().start(db.table(), TestDatabase.indexOnB("I", false)));
     }
 
     @Test

@@ -90,8 +90,8 @@ class BuildMixedWorkloadTest {
             ErrorCode.DEADLOCK_DETECTED);
 
     /** The errors allowed for a registration: a rejected journal record, or a concurrent ALTER or DROP. */
-    private static final Set<ErrorCode> REGISTRATION_ERRORS =
-            EnumSet.of(ErrorCode.COMMIT_ROLLED_BACK, ErrorCode.SCHEMA_CHANGED, ErrorCode.UNDEFINED_TABLE);
+    private static final Set<ErrorCode> REGISTRATION_ERRORS = EnumSet.of(
+            ErrorCode.COMMIT_ROLLED_BACK, ErrorCode.SCHEMA_CHANGED, ErrorCode.UNDEFINED_TABLE, ErrorCode.OBJECT_IN_USE);
 
     static LongStream seeds() {
         return LongStream.rangeClosed(1, 12L * Integer.getInteger("tarn.test.budget", 1));

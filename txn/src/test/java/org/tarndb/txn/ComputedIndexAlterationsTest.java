@@ -134,17 +134,17 @@ class ComputedIndexAlterationsTest {
         assertIndexOn(confirmed ? "C" : "B");
     }
 
-    /** The index is registered between the rename and its commit, so its expression has the old column name. */
+    /** An index that is registered between the rename and its commit would use the old column name. */
     @Test
     void renameConflictsWithConcurrentRegistration() {
         Transaction transaction = db.begin();
         rename(transaction, "B", "C");
-        db.run("register", () -> db.database.builds().start(db.table(), spec("B")));
-        TarnException error =
-                db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
-        finishBuild();
-        assertIndexOn("B");
+        TarnException error = db.scheduler
+                .actor("register")
+                .call(() -> db.database.builds().start(db.table(), spec("B")))
+                .failure(TarnException.class);
+        assertEquals(ErrorCode.OBJECT_IN_USE, error.code());
+        db.run("commit", transaction::commit);
     }
 
     /** A type change can alter an expression's result or the encoding of an included column. */
@@ -162,12 +162,12 @@ class ComputedIndexAlterationsTest {
         });
         IndexSpec spec =
                 included ? new IndexSpec(INDEX.name(), covering, false, Collections.emptySortedMap()) : spec("B");
-        db.run("register", () -> db.database.builds().start(db.table(), spec));
-        TarnException error =
-                db.scheduler.actor("commit").call(transaction::commit).failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
-        finishBuild();
-        assertEquals(SqlType.INTEGER, db.table().columns().get(1).type());
+        TarnException error = db.scheduler
+                .actor("register")
+                .call(() -> db.database.builds().start(db.table(), spec))
+                .failure(TarnException.class);
+        assertEquals(ErrorCode.OBJECT_IN_USE, error.code());
+        db.run("commit", transaction::commit);
     }
 
     @Test

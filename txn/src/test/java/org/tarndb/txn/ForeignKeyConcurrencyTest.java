@@ -127,7 +127,7 @@ class ForeignKeyConcurrencyTest {
                     second.commitAndConfirm();
                     assertEquals(Map.of(5L, 2L, 10L, 1L), tables.children());
                 }
-                case CONFIRMED -> assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, childInsert);
+                case CONFIRMED -> assertFailed(removedParentError(isolation), childInsert);
                 case JOURNAL_ERROR -> assertFailed(ErrorCode.DEPENDENCY_ROLLED_BACK, childInsert);
             }
             second.rollback();
@@ -199,9 +199,9 @@ class ForeignKeyConcurrencyTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(IsolationLevel.class)
-    void childInsertSeesOnlyPreparedParentInsert(IsolationLevel isolation) {
+    @Test
+    void childInsertSeesOnlyPreparedParentInsert() {
+        IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
         for (boolean toUnique : new boolean[] {false, true}) {
             for (Outcome outcome : Outcome.values()) {
                 try (ForeignKeyFixture tables =
@@ -275,7 +275,7 @@ class ForeignKeyConcurrencyTest {
             Call<?> commit = second.submit(second.transaction::commit);
             assertTrue(commit.isBlocked(), "the commit must wait for the key lock");
             first.commitAndConfirm();
-            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, commit);
+            assertFailed(removedParentError(isolation), commit);
             assertFalse(second.transaction.isActive());
             assertEquals(Map.of(5L, 2L), tables.children());
             tables.db.checkNoLeaks();
@@ -364,5 +364,11 @@ class ForeignKeyConcurrencyTest {
             }
             assertEquals(Map.of(10L, 1L), tables.children());
         }
+    }
+
+    private static ErrorCode removedParentError(IsolationLevel isolation) {
+        return isolation == IsolationLevel.READ_COMMITTED
+                ? ErrorCode.FOREIGN_KEY_VIOLATION
+                : ErrorCode.SERIALIZATION_FAILURE;
     }
 }

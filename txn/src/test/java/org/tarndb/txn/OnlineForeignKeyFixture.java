@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,10 @@ final class OnlineForeignKeyFixture implements AutoCloseable {
             confirmAll();
         }
         tables.settle();
+    }
+
+    Call<IndexBuild> registration() {
+        return Objects.requireNonNull(start);
     }
 
     IndexBuild build() {

@@ -290,14 +290,14 @@ class OnlineForeignKeyTest {
     @EnumSource(
             value = ReferentialAction.class,
             names = {"CASCADE", "SET_NULL"})
-    void missedReferentialActionCausesSerializationFailure(ReferentialAction action) {
+    void missedReferentialActionIsViolation(ReferentialAction action) {
         try (OnlineForeignKeyFixture fixture = onDelete(action)) {
             fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer deleter = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             deleter.execute(() -> fixture.tables.deleteParent(deleter.transaction, 1));
             fixture.register();
             fixture.enforce();
-            assertFailed(ErrorCode.SERIALIZATION_FAILURE, deleter.submit(deleter.transaction::commit));
+            assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, deleter.submit(deleter.transaction::commit));
             ForeignKeyFixture.Writer again = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             again.execute(() -> fixture.tables.deleteParent(again.transaction, 1));
             again.commitAndConfirm();
@@ -489,14 +489,14 @@ class OnlineForeignKeyTest {
     }
 
     @Test
-    void earlierDropOfDependencyFailsAtCommit() {
+    void uncommittedDropOfDependencyRejectsRegistration() {
         try (OnlineForeignKeyFixture fixture = fixture(true)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
             ForeignKeyFixture.Writer table = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
             table.execute(() -> drop(table.transaction, fixture.tables.table(ForeignKeyFixture.PARENT), false));
             fixture.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, table.submit(table.transaction::commit));
-            fixture.finish(BuildPhase.DONE);
+            assertFailed(ErrorCode.OBJECT_IN_USE, fixture.registration());
+            table.commitAndConfirm();
         }
         try (OnlineForeignKeyFixture fixture = fixture(true)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
@@ -506,8 +506,8 @@ class OnlineForeignKeyTest {
                 return 0;
             }));
             fixture.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, unique.submit(unique.transaction::commit));
-            fixture.finish(BuildPhase.DONE);
+            assertFailed(ErrorCode.OBJECT_IN_USE, fixture.registration());
+            unique.commitAndConfirm();
         }
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
@@ -520,8 +520,8 @@ class OnlineForeignKeyTest {
                                 new TableAlteration.DropColumn(1, List.of(), false));
             }));
             fixture.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, column.submit(column.transaction::commit));
-            fixture.finish(BuildPhase.DONE);
+            assertFailed(ErrorCode.OBJECT_IN_USE, fixture.registration());
+            column.commitAndConfirm();
         }
         try (OnlineForeignKeyFixture fixture = fixture(false)) {
             fixture.tables.load(new long[] {1}, new long[][] {{10, 1}});
@@ -534,8 +534,8 @@ class OnlineForeignKeyTest {
                                 new TableAlteration.ChangePrimaryKey(List.of(), "PARENT_PKEY"));
             }));
             fixture.register();
-            assertFailed(ErrorCode.SCHEMA_CHANGED, key.submit(key.transaction::commit));
-            fixture.finish(BuildPhase.DONE);
+            assertFailed(ErrorCode.OBJECT_IN_USE, fixture.registration());
+            key.commitAndConfirm();
         }
     }
 

@@ -36,10 +36,6 @@ public final class BindContext {
     /** The maximum width of a select list or a join. */
     public static final int MAX_COLUMNS = 10_000;
 
-    /** The volatile functions that change nothing, apart from the random ones. */
-    private static final Set<String> OBSERVING_FUNCTIONS = Set.of(
-            "clock_timestamp", "uuidv7", "pg_sleep", "pg_sleep_for", "pg_is_in_recovery", "tarn_transaction_status");
-
     /** The functions that PostgreSQL keeps outside {@code pg_catalog}, so that clients qualify them with another schema. */
     private static final Set<String> EXTENSION_FUNCTIONS =
             Set.of("uuid_generate_v4", "gen_random_uuid", "_pg_expandarray");
@@ -212,7 +208,7 @@ public final class BindContext {
         }
         if (call.function().volatility() == Volatility.VOLATILE) {
             sideEffects++;
-            stateful |= !call.function().isRandom() && !OBSERVING_FUNCTIONS.contains(name);
+            stateful |= call.function().hasSideEffects();
         }
         return call;
     }

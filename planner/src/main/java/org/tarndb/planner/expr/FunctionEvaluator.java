@@ -27,6 +27,7 @@ class FunctionEvaluator extends CompiledExpr {
     private final SqlType type;
     private final String name;
     private final boolean strict;
+    private final boolean hasSideEffects;
 
     FunctionEvaluator(Call call, ScalarFunction function) {
         super(call);
@@ -37,6 +38,7 @@ class FunctionEvaluator extends CompiledExpr {
                 new Arguments(call.arguments().stream().map(Expr::type).toList(), type, ConstantContext.INSTANCE);
         this.name = call.function().sqlName();
         this.strict = call.function().nullPolicy().isStrict();
+        this.hasSideEffects = call.function().hasSideEffects();
     }
 
     @Override
@@ -47,6 +49,9 @@ class FunctionEvaluator extends CompiledExpr {
     ColumnVector compute(ColumnVector[] vectors, Batch input, EvaluationContext context) {
         ColumnVector result = ColumnVector.of(type.representation(), input.positions());
         Arguments arguments = prototype.withContext(context);
+        if (hasSideEffects) {
+            context.session().services().onSideEffect();
+        }
         for (int row = 0; row < input.size(); row++) {
             if (row > 0) {
                 context.cancellation().throwIfCancelled();

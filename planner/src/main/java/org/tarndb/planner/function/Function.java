@@ -36,6 +36,21 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
 
     Volatility volatility();
 
+    /** Returns whether a call may change something that a rollback does not restore, other than the random seed. */
+    default boolean hasSideEffects() {
+        return volatility() == Volatility.VOLATILE
+                && !isRandom()
+                && switch (sqlName()) {
+                    case "clock_timestamp",
+                            "uuidv7",
+                            "pg_sleep",
+                            "pg_sleep_for",
+                            "pg_is_in_recovery",
+                            "tarn_transaction_status" -> false;
+                    default -> true;
+                };
+    }
+
     /** Returns whether the function draws random values, whose order matters only after {@code setseed}. */
     default boolean isRandom() {
         return volatility() == Volatility.VOLATILE

@@ -89,6 +89,9 @@ public interface SessionServices {
         return 0;
     }
 
+    /** Records a call that a restart of the statement would repeat. */
+    default void onSideEffect() {}
+
     /** Reports a warning to the client. */
     default void warn(String message) {}
 

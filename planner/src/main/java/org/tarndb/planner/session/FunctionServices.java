@@ -42,6 +42,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public void onSideEffect() {
+        session.transaction().onSideEffect();
+    }
+
+    @Override
     public int processId() {
         return session.processId();
     }

@@ -259,6 +259,13 @@ final class SessionTransaction {
         return transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
     }
 
+    void onSideEffect() {
+        Transaction transaction = open != null ? open : implicit;
+        if (transaction != null) {
+            transaction.onSideEffect();
+        }
+    }
+
     boolean hasChanges() {
         Transaction transaction = open;
         return transaction != null && transaction.hasChanges();

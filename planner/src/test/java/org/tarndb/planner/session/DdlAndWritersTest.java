@@ -109,12 +109,42 @@ class DdlAndWritersTest {
     }
 
     @Test
-    void failedCommitEndsTheBlock() {
+    void onlineBuildDoesNotInvalidateUncommittedDdl() {
         migration.run("BEGIN");
         migration.run("ALTER TABLE t DROP n");
-        first.run("CREATE INDEX ON t (n) ONLINE");
-        migration.fails(ErrorCode.SCHEMA_CHANGED, "COMMIT");
+        first.fails(ErrorCode.OBJECT_IN_USE, "CREATE INDEX ON t (n) ONLINE");
+        first.run("CREATE INDEX ON t (id) ONLINE NOWAIT");
+        migration.run("COMMIT");
+    }
+
+    @Test
+    void failedCommitEndsTheBlock() {
+        migration.run("ALTER TABLE t ADD FOREIGN KEY (n) REFERENCES t DEFERRABLE INITIALLY DEFERRED");
+        migration.run("BEGIN");
+        migration.run("INSERT INTO t VALUES (1, 2)");
+        migration.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "COMMIT");
         assertEquals("[]", migration.run("SELECT n FROM t"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE bill SET n = nextval('t_id_seq') RETURNING s",
+                "INSERT INTO bill VALUES (1, 'open', nextval('t_id_seq')) ON CONFLICT (id) DO UPDATE SET n = 0 RETURNING s"
+            })
+    void newLabelDoesNotRestartStatementWithSideEffects(String sql) {
+        migration.run("CREATE TYPE state AS ENUM ('open')");
+        migration.run("CREATE TABLE bill (id int PRIMARY KEY, s state, n bigint)");
+        migration.run("INSERT INTO bill VALUES (1, 'open', 0)");
+        first.run("BEGIN");
+        first.run("SELECT * FROM bill FOR UPDATE");
+        Call<String> waiting = second.startBlocked(sql);
+        migration.run("ALTER TYPE state ADD VALUE 'paid'");
+        first.run("UPDATE bill SET s = 'paid'");
+        first.run("COMMIT");
+        db.scheduler.runUntilIdle();
+        ScheduledDatabase.failure(ErrorCode.OBJECT_IN_USE, waiting);
+        assertEquals("[[2]]", migration.run("SELECT nextval('t_id_seq')"));
     }
 
     @Test

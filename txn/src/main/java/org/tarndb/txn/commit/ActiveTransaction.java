@@ -1,12 +1,17 @@
 package org.tarndb.txn.commit;
 
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * A transaction in progress, as the pipeline tracks it. It is aborted if a prepared version that it read rolls back.
@@ -16,6 +21,8 @@ public class ActiveTransaction {
     private final Cancellation abortSignal = new Cancellation();
     /** Written only by the transaction's thread. */
     private volatile long newestCsn = -1;
+    /** The DDL of the completed statements, until the transaction prepares. */
+    private volatile Changes pendingDdl = Changes.NONE;
 
     public ActiveTransaction(TransactionId id) {
         this.id = id;
@@ -38,6 +45,19 @@ public class ActiveTransaction {
     /** Returns the CSN of the newest tip that the transaction read, or -1. */
     public final long newestCsn() {
         return newestCsn;
+    }
+
+    /** Sets the catalog changes with which no online build may conflict. New changes require the commit latch. */
+    public final void setPendingDdl(List<CatalogChange> changes) {
+        if (changes != pendingDdl.catalogChanges()) {
+            pendingDdl = changes.isEmpty() ? Changes.NONE : new Changes(changes, WriteSet.EMPTY, Map.of());
+        }
+    }
+
+    /** Throws SCHEMA_CHANGED if the transaction's DDL cannot be applied to a catalog. */
+    public final void checkPendingDdl(Catalog catalog) {
+        Changes ddl = pendingDdl;
+        ddl.requireUnreferenced(ddl.applyTo(catalog));
     }
 
     /** Records a read of a prepared version; see {@link CommitPipeline#tipFor}. */

@@ -106,7 +106,7 @@ public final class ChangeApplier {
         for (CatalogChange change : changes.catalogChanges()) {
             version = apply(version, change);
         }
-        requireUnreferenced(version.catalog(), changes);
+        changes.requireUnreferenced(version.catalog());
         WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -130,15 +130,6 @@ public final class ChangeApplier {
                                     table, before, rows, builtIndexIds, guard, prefetched.get(table.id())));
         }
         return version;
-    }
-
-    /** Checks for dangling foreign keys. Runs after all drops, because dropped tables may reference each other. */
-    private static void requireUnreferenced(Catalog catalog, Changes changes) {
-        for (CatalogChange change : changes.catalogChanges()) {
-            if (change instanceof CatalogChange.DropTable drop) {
-                drop.requireUnreferenced(catalog);
-            }
-        }
     }
 
     static TarnException tableDroppedError() {

@@ -93,6 +93,18 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
         return changed;
     }
 
+    /**
+     * Throws SCHEMA_CHANGED if a foreign key in the changed catalog references a dropped table. This check follows all
+     * drops, because dropped tables may reference each other.
+     */
+    public void requireUnreferenced(Catalog changed) {
+        for (CatalogChange change : catalogChanges) {
+            if (change instanceof CatalogChange.DropTable drop) {
+                drop.requireUnreferenced(changed);
+            }
+        }
+    }
+
     /** Returns a copy with the changed rows of only the selected table IDs. */
     Changes retainRows(LongPredicate retained) {
         return withWriteSet(writeSet.retainRows(retained));

@@ -163,7 +163,12 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            return order.add(preparation, this::checkPreparedKeys, clock, deadlines, transaction != null);
+            PendingCommit commit =
+                    order.add(preparation, this::checkPreparedKeys, clock, deadlines, transaction != null);
+            if (transaction != null) {
+                transaction.setPendingDdl(List.of());
+            }
+            return commit;
         } finally {
             latch.unlock();
         }

@@ -186,7 +186,7 @@ public final class ForeignKeyEnforcer {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void check() {
-        addedReferences.drain(checks::requireKeyExists);
+        addedReferences.drain(checks::requireKeyVisible);
         removedKeys.drain((mapping, key) -> checks.requireUnreferenced(mapping, key, false));
     }
 
@@ -202,9 +202,10 @@ public final class ForeignKeyEnforcer {
 
     /**
      * Checks the write set at commit against foreign keys that were added online after the rows were written. The
-     * statements ran no checks or actions for these keys.
+     * statements ran no checks or actions for these keys, and an action cannot run late: it would also affect the
+     * references that later statements have added.
      *
-     * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if a referential action was missed
+     * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void checkLate(Predicate<ForeignKeyDef> filter) {
         collectAll(filter);
@@ -213,19 +214,11 @@ public final class ForeignKeyEnforcer {
             try {
                 checks.requireUnreferenced(mapping, key, false);
             } catch (TarnException e) {
-                throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION && hasAction(mapping.key())
-                        ? mapping.missedActionError(e)
+                throw e.code() == ErrorCode.FOREIGN_KEY_VIOLATION
+                        ? e.withHint("The foreign key was added after the row was changed, so no action has run.")
                         : e;
             }
         });
-    }
-
-    private static boolean hasAction(ForeignKeyDef key) {
-        return isAction(key.onDelete()) || isAction(key.onUpdate());
-    }
-
-    private static boolean isAction(ReferentialAction action) {
-        return action != ReferentialAction.NO_ACTION && action != ReferentialAction.RESTRICT;
     }
 
     private void collectAll(Predicate<ForeignKeyDef> filter) {

@@ -205,17 +205,6 @@ final class ForeignKeyMapping {
                         + referencing.describeKey(row.key()) + " of table \"" + referencing.name() + "\".");
     }
 
-    /** Creates the retryable error for a referential action missed because the foreign key was added concurrently. */
-    TarnException missedActionError(TarnException violation) {
-        return new TarnException(
-                        ErrorCode.SERIALIZATION_FAILURE,
-                        "foreign key \"" + key.name() + "\" was added to table \"" + referencing.name()
-                                + "\" concurrently",
-                        violation)
-                .withDetail("Its referential actions did not run for this transaction's changes.")
-                .withHint("Retry the transaction.");
-    }
-
     TarnException notNullError(ColumnDef column, byte[] rowKey) {
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,

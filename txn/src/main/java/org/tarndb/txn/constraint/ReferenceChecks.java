@@ -9,6 +9,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
+import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
@@ -61,6 +62,56 @@ final class ReferenceChecks {
             }
             statement.awaitConfirmed(tip);
         }
+    }
+
+    /**
+     * Checks a key like {@link #requireKeyExists}, but above READ COMMITTED its row must be in the read snapshot.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if that row has since lost the key
+     */
+    void requireKeyVisible(ForeignKeyMapping mapping, byte[] referencedKey) {
+        RowLookup rows = mapping.rowsWith(referencedKey);
+        if (statement.transaction().isolation() != IsolationLevel.READ_COMMITTED
+                && rows.firstInWriteSet(statement) == null) {
+            FoundRow visible = findInSnapshot(rows);
+            if (visible == null || !keepsKey(mapping, rows, referencedKey, visible)) {
+                FoundRow referencingRow = findOwnReference(mapping, referencedKey);
+                if (referencingRow != null) {
+                    throw visible == null
+                            ? mapping.missingKeyError(referencedKey, referencingRow)
+                            : RunningStatement.concurrentUpdate(rows.table(), visible.key());
+                }
+            }
+        }
+        requireKeyExists(mapping, referencedKey);
+    }
+
+    private @Nullable FoundRow findInSnapshot(RowLookup rows) {
+        DatabaseVersion snapshot = statement.readVersion();
+        if (rows.isCompleteIn(snapshot)) {
+            return rows.firstUnchanged(statement, snapshot);
+        }
+        FoundRow newest = rows.firstUnchanged(statement, statement.tip()); // The index is newer than the snapshot.
+        return newest == null
+                ? null
+                : new RowLookup(rows.table(), null, newest.key()).firstUnchanged(statement, snapshot);
+    }
+
+    /** Locks a referenced row of the read snapshot, and returns whether its newest version still has the key. */
+    private boolean keepsKey(ForeignKeyMapping mapping, RowLookup rows, byte[] referencedKey, FoundRow visible) {
+        lockRow(rows, visible.key());
+        DatabaseVersion tip = statement.tip();
+        byte[] newest = statement.rowIn(tip, rows.table(), visible.key());
+        boolean keepsKey = sameVersion(newest, visible.row())
+                || (newest != null
+                        && Arrays.equals(mapping.keyOf(newest), referencedKey)
+                        && !statement
+                                .transaction()
+                                .mayHaveMoved(LockKey.row(rows.table().id(), visible.key())));
+        if (!keepsKey) {
+            statement.awaitConfirmed(tip);
+        }
+        return keepsKey;
     }
 
     private byte[] lockRow(RowLookup rows, byte[] rowKey) {

@@ -151,7 +151,7 @@ public final class IndexBuilds implements AutoCloseable {
      * later commits maintain the index. Waits for earlier prepared commits but not for in-progress transactions.
      *
      * @throws TarnException {@code DUPLICATE_TABLE} if the name is taken; {@code OBJECT_IN_USE} if another transaction
-     *     has locked the name; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
+     *     has locked the name or has conflicting DDL; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
      *     resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY}, {@code DATABASE_CLOSED} or
      *     {@code COMMIT_ROLLED_BACK}
      */
@@ -320,7 +320,8 @@ public final class IndexBuilds implements AutoCloseable {
      */
     private PendingCommit prepare(Registration registration, Cancellation cancellation) {
         try {
-            return pipeline.prepare(new CatalogCommit(registration::changesFor), null);
+            return pipeline.prepare(
+                    new CatalogCommit(tip -> registration.changesFor(tip, pipeline.activeTransactions())), null);
         } catch (TarnException e) {
             PendingCommit pending = e.code() == ErrorCode.SCHEMA_CHANGED
                     ? pipeline.lastPendingUpTo(pipeline.tip().csn())

@@ -2,6 +2,7 @@ package org.tarndb.txn.indexbuild;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ActiveTransaction;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -24,6 +27,7 @@ import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The catalog change that starts a build by adding the unfinished index or foreign key. It is recomputed from the tip
@@ -69,8 +73,8 @@ abstract class Registration {
         return new ObjectName(plannedTable.name().schema(), name);
     }
 
-    /** Returns the changes for {@code tip}, after checking that the table still matches the planned one. */
-    List<CatalogChange> changesFor(DatabaseVersion tip) {
+    /** Returns the changes for {@code tip}, after checking them against the planned table and uncommitted DDL. */
+    List<CatalogChange> changesFor(DatabaseVersion tip, List<ActiveTransaction> transactions) {
         TableDef current = tip.catalog().table(plannedTable.id());
         if (current == null) {
             throw new TarnException(
@@ -82,7 +86,29 @@ abstract class Registration {
                         .allMatch(type -> type.equals(tip.catalog().object(type.id())))) {
             throw schemaChanged();
         }
-        return changes(tip.catalog(), current);
+        List<CatalogChange> changes = changes(tip.catalog(), current);
+        Catalog registered = new Changes(changes, WriteSet.EMPTY, Map.of()).applyTo(tip.catalog());
+        for (ActiveTransaction transaction : transactions) {
+            if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {
+                throw new TarnException(
+                                ErrorCode.OBJECT_IN_USE,
+                                "online build of \"" + index().name()
+                                        + "\" conflicts with an uncommitted schema change")
+                        .withDetail(
+                                "Transaction " + transaction.id() + " has dropped or altered an object that it needs.")
+                        .withHint("Retry after that transaction ends.");
+            }
+        }
+        return changes;
+    }
+
+    private static boolean conflicts(ActiveTransaction transaction, Catalog catalog) {
+        try {
+            transaction.checkPendingDdl(catalog);
+            return false;
+        } catch (TarnException e) {
+            return true;
+        }
     }
 
     private TarnException schemaChanged() {

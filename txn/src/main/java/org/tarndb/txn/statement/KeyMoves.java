@@ -15,9 +15,11 @@ import org.tarndb.txn.lock.LockKey;
  * version of a row. It takes the place of PostgreSQL's update chains, because a row has no identity apart from its key.
  * Thread-safe.
  *
- * <p>The log is a linked list. Only running statements refer to its confirmed part, and only softly, so that an open
- * cursor cannot fill the heap. A statement that has lost the list restarts if a key has changed meanwhile, and
+ * <p>The log is a linked list. Only running statements and read snapshots refer to its confirmed part, and only softly, so that an open
+ * cursor cannot fill the heap. A statement that has lost the list cannot continue if a key has changed meanwhile, and
  * otherwise takes a row with the same key for the newest version.
+ *
+ * <p>A transaction that has locked a whole table records the table's lock key instead of each row.
  */
 public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
@@ -80,32 +82,45 @@ public final class KeyMoves {
         start = new SoftReference<>(head);
     }
 
-    /** One statement's access to the log. Not thread-safe. */
+    /** One reader's access to the log. Not thread-safe. */
     final class Reader {
         private final @Nullable SoftReference<Node> start;
         private final long readCsn;
         /** Soft like {@link #start}, because it retains the log. */
-        private SoftReference<Index> cachedIndex = new SoftReference<>(null);
+        private @Nullable SoftReference<Index> cachedIndex;
 
         Reader(@Nullable SoftReference<Node> start, long readCsn) {
             this.start = start;
             this.readCsn = readCsn;
         }
 
+        /** Returns null if the row cannot be followed, because the log has been reclaimed. */
+        @Nullable
         Chain chainOf(LockKey row) {
-            Index index = cachedIndex.get();
+            Index index = index();
             if (index == null) {
-                Node first = start == null ? null : start.get();
-                if (first == null) {
-                    if (lastMoveCsn > readCsn) {
-                        throw StatementRestart.INSTANCE;
-                    }
-                    return new Chain(new Node(), readCsn);
-                }
+                return lastMoveCsn > readCsn ? null : new Chain(new Node(), readCsn);
+            }
+            return new Chain(index.find(row, readCsn), readCsn);
+        }
+
+        boolean mayHaveMoved(LockKey row) {
+            Index index = index();
+            return index == null || hasMoved(index, row) || hasMoved(index, LockKey.table(row.objectId()));
+        }
+
+        private boolean hasMoved(Index index, LockKey key) {
+            return new Chain(index.find(key, readCsn), readCsn).follow(key) != null;
+        }
+
+        private @Nullable Index index() {
+            Index index = cachedIndex == null ? null : cachedIndex.get();
+            Node first = start == null ? null : start.get();
+            if (index == null && first != null) {
                 index = new Index(first);
                 cachedIndex = new SoftReference<>(index);
             }
-            return new Chain(index.find(row, readCsn), readCsn);
+            return index;
         }
     }
 

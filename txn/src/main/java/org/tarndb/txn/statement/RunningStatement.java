@@ -48,6 +48,7 @@ public final class RunningStatement {
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
     private final Changes changesAtStart;
+    private final long sideEffectsAtStart;
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private KeyMoves.@Nullable Reader keyMoves;
     /** The definitions that {@link #lockForWriting} has accepted. */
@@ -60,6 +61,7 @@ public final class RunningStatement {
         this.cancellation = cancellation;
         this.readVersion = readVersion;
         this.changesAtStart = transaction.changes();
+        this.sideEffectsAtStart = transaction.sideEffects();
         this.keyMovesStart = transaction.keyMovesStart();
     }
 
@@ -194,7 +196,19 @@ public final class RunningStatement {
         if (keyMoves == null) {
             keyMoves = transaction.context().keyMoves.new Reader(keyMovesStart, readVersion.csn());
         }
-        return keyMoves.chainOf(row);
+        KeyMoves.Chain chain = keyMoves.chainOf(row);
+        if (chain == null) {
+            throw restartOr(new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory")
+                    .withDetail("The primary keys that other transactions changed during the statement were lost."));
+        }
+        return chain;
+    }
+
+    /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */
+    public RuntimeException restartOr(TarnException error) {
+        return transaction.isInStatement() && transaction.sideEffects() == sideEffectsAtStart
+                ? StatementRestart.INSTANCE
+                : error.withHint("Retry the statement.");
     }
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
@@ -468,6 +482,14 @@ public final class RunningStatement {
             throw concurrentAlteration(planned);
         }
         return current;
+    }
+
+    /** Returns the error for a row that has changed since the read snapshot. */
+    public static TarnException concurrentUpdate(TableDef table, byte[] key) {
+        return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                .withDetail("Row " + table.describeKey(key) + " of table \"" + table.name()
+                        + "\" was changed by another transaction.")
+                .withHint("Retry the transaction.");
     }
 
     /** Returns the exception for an object that differs from the plan's: a restart at READ COMMITTED, else an error. */

@@ -89,6 +89,10 @@ public final class TransactionState extends ActiveTransaction {
     private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
 
     private long keyMoveBytes;
+    private long sideEffects;
+    /** The key moves since the read snapshot. */
+    private KeyMoves.@Nullable Reader snapshotMoves;
+
     private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
 
     private final ChangedCatalog readCatalog = new ChangedCatalog();
@@ -245,6 +249,11 @@ public final class TransactionState extends ActiveTransaction {
         return keyMovesStart;
     }
 
+    /** Returns whether a row of the read snapshot may since have been deleted or given another primary key. */
+    public boolean mayHaveMoved(LockKey row) {
+        return snapshotMoves == null || snapshotMoves.mayHaveMoved(row);
+    }
+
     /** Records simultaneous primary key changes, as a map from each row to its new key. */
     public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
         keyMoves.add(newKeys);
@@ -268,8 +277,10 @@ public final class TransactionState extends ActiveTransaction {
         }
         DatabaseVersion version = snapshot;
         if (version == null) {
+            SoftReference<KeyMoves.Node> start = context.keyMoves.start();
             version = context.pipeline.confirmed();
             snapshot = version;
+            snapshotMoves = readOnly ? null : context.keyMoves.new Reader(start, version.csn());
             reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
         }
         return version;
@@ -444,9 +455,36 @@ public final class TransactionState extends ActiveTransaction {
     /** Restores an earlier state without adjusting the memory reservation. */
     public void restore(Mark earlier) {
         changes = earlier.changes;
+        setPendingDdl(changes.catalogChanges());
         constraintModes = earlier.constraintModes;
         keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
         keyMoveBytes = earlier.keyMoveBytes;
+    }
+
+    /**
+     * Keeps online builds from invalidating the catalog changes, which could then not commit.
+     *
+     * @throws TarnException SCHEMA_CHANGED if a build that has already started conflicts with them
+     */
+    public void protectDdl() {
+        context.pipeline.underLatch(() -> {
+            changes.requireUnreferenced(
+                    withOwnChanges(context.pipeline.tipFor(this).catalog()));
+            setPendingDdl(changes.catalogChanges());
+        });
+    }
+
+    /** Records an effect that a rollback does not undo, such as a call to {@code nextval}. */
+    public void onSideEffect() {
+        sideEffects++;
+    }
+
+    long sideEffects() {
+        return sideEffects;
+    }
+
+    boolean isInStatement() {
+        return statementLockCount >= 0;
     }
 
     public void beginStatement(String sql, Cancellation cancellation) {

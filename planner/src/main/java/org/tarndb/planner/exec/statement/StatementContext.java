@@ -212,9 +212,8 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     private void requireFirstCopyAttempt() {
         if (copyInputTaken) {
-            throw new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE, "could not complete COPY due to a concurrent change")
-                    .withHint("Retry the transaction.");
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "could not complete COPY due to a concurrent change")
+                    .withHint("Retry the statement.");
         }
         copyInputTaken = true;
     }
