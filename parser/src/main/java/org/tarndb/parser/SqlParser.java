@@ -12,6 +12,7 @@ import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.build.AstBuilder;
 import org.tarndb.parser.build.SourceText;
@@ -37,11 +38,11 @@ public final class SqlParser {
      * @throws ParseException if the text is not exactly one valid statement
      */
     public Statement parse(String sql) {
-        return parse(sql, () -> {});
+        return parse(sql, () -> {}).statement();
     }
 
     /** Parses one statement, calling {@code poll} regularly. An exception from it stops the parser and propagates. */
-    public Statement parse(String sql, Runnable poll) {
+    public ParsedSql parse(String sql, Runnable poll) {
         return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
             TarnParser.SingleStatementContext tree = parser.singleStatement();
             return AstBuilder.statement(source, tree.statement());

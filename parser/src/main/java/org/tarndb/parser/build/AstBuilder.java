@@ -1,7 +1,7 @@
 package org.tarndb.parser.build;
 
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.grammar.TarnParser;
 
 /**
@@ -14,6 +14,7 @@ public final class AstBuilder {
     final NameBuilder names;
     final TypeBuilder types;
     final LiteralBuilder literals;
+    final ParameterBuilder parameters;
     final ExpressionBuilder expressions;
     final PrimaryBuilder primaries;
     final CallBuilder calls;
@@ -30,6 +31,7 @@ public final class AstBuilder {
         this.names = new NameBuilder(source);
         this.types = new TypeBuilder(source, names);
         this.literals = new LiteralBuilder(source, types);
+        this.parameters = new ParameterBuilder(source);
         this.expressions = new ExpressionBuilder(this);
         this.primaries = new PrimaryBuilder(this);
         this.calls = new CallBuilder(this);
@@ -48,8 +50,9 @@ public final class AstBuilder {
      * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as a misplaced
      *     DEFAULT
      */
-    public static Statement statement(SourceText source, TarnParser.StatementContext context) {
-        return new AstBuilder(source).statements.build(context);
+    public static ParsedSql statement(SourceText source, TarnParser.StatementContext context) {
+        AstBuilder builders = new AstBuilder(source);
+        return new ParsedSql(builders.statements.build(context), builders.parameters.count());
     }
 
     /** Builds an expression. Reports errors like {@link #statement}. */

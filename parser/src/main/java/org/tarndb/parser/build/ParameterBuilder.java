@@ -15,6 +15,7 @@ final class ParameterBuilder {
     private final SourceText source;
     private final Map<ParseTree, Integer> markers = new HashMap<>();
     private boolean scanned;
+    private int count;
 
     ParameterBuilder(SourceText source) {
         this.source = source;
@@ -30,7 +31,14 @@ final class ParameterBuilder {
             scanned = true;
         }
         Integer index = markers.get(context);
-        return new Parameter(index != null ? index : number(context) - 1, source.position(context));
+        int number = index != null ? index + 1 : number(context);
+        count = Math.max(count, number);
+        return new Parameter(number - 1, source.position(context));
+    }
+
+    /** Returns the highest parameter number so far. */
+    int count() {
+        return count;
     }
 
     private void numberMarkers(ParseTree tree) {

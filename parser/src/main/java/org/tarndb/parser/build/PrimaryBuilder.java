@@ -33,12 +33,10 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     private final AstBuilder builders;
     private final SourceText source;
-    private final ParameterBuilder parameters;
 
     PrimaryBuilder(AstBuilder builders) {
         this.builders = builders;
         this.source = builders.source;
-        this.parameters = new ParameterBuilder(source);
     }
 
     @Override
@@ -81,7 +79,7 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitParameter(TarnParser.ParameterContext context) {
-        return parameters.parameter(context);
+        return builders.parameters.parameter(context);
     }
 
     @Override

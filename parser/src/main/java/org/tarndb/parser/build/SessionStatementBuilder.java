@@ -2,13 +2,12 @@ package org.tarndb.parser.build;
 
 import java.util.Locale;
 import org.tarndb.parser.ast.statement.SessionStatement;
-import org.tarndb.parser.ast.statement.SessionStatement.Action;
 import org.tarndb.parser.ast.statement.SessionStatement.Discard;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for the forms of {@link SessionStatement}. */
-final class SessionStatementBuilder extends TarnParserBaseVisitor<Action> {
+final class SessionStatementBuilder extends TarnParserBaseVisitor<SessionStatement> {
     private final AstBuilder builders;
 
     SessionStatementBuilder(AstBuilder builders) {
@@ -16,37 +15,41 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<Action> {
     }
 
     @Override
-    public Action visitPrepare(TarnParser.PrepareContext context) {
+    public SessionStatement visitPrepare(TarnParser.PrepareContext context) {
         return new SessionStatement.Prepare(
                 builders.names.identifier(context.identifier()),
                 context.typeName().stream().map(builders.types::type).toList(),
-                builders.statements.visitDataStatement(context.dataStatement()));
+                builders.statements.visitDataStatement(context.dataStatement()),
+                builders.source.position(context));
     }
 
     @Override
-    public Action visitExecute(TarnParser.ExecuteContext context) {
+    public SessionStatement visitExecute(TarnParser.ExecuteContext context) {
         return new SessionStatement.Execute(
                 builders.names.identifier(context.identifier()),
                 context.expression().stream()
                         .map(builders.expressions::expression)
-                        .toList());
+                        .toList(),
+                builders.source.position(context));
     }
 
     @Override
-    public Action visitDeallocate(TarnParser.DeallocateContext context) {
-        return new SessionStatement.Deallocate(builders.names.optional(context.identifier()));
+    public SessionStatement visitDeallocate(TarnParser.DeallocateContext context) {
+        return new SessionStatement.Deallocate(
+                builders.names.optional(context.identifier()), builders.source.position(context));
     }
 
     @Override
-    public Action visitDeclareCursor(TarnParser.DeclareCursorContext context) {
+    public SessionStatement visitDeclareCursor(TarnParser.DeclareCursorContext context) {
         return new SessionStatement.Declare(
                 builders.names.identifier(context.identifier()),
                 context.WITH() != null,
-                builders.queries.query(context.query()));
+                builders.queries.query(context.query()),
+                builders.source.position(context));
     }
 
     @Override
-    public Action visitFetchCursor(TarnParser.FetchCursorContext context) {
+    public SessionStatement visitFetchCursor(TarnParser.FetchCursorContext context) {
         String count =
                 context.EXACT_NUMBER() == null ? "1" : context.EXACT_NUMBER().getText();
         if (!count.matches("\\d{1,18}")) {
@@ -55,23 +58,24 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<Action> {
         return new SessionStatement.Fetch(
                 builders.names.identifier(context.identifier()),
                 context.ALL() != null ? Long.MAX_VALUE : Long.parseLong(count),
-                context.MOVE() != null);
+                context.MOVE() != null,
+                builders.source.position(context));
     }
 
     @Override
-    public Action visitCloseCursor(TarnParser.CloseCursorContext context) {
-        return new SessionStatement.Close(builders.names.optional(context.identifier()));
+    public SessionStatement visitCloseCursor(TarnParser.CloseCursorContext context) {
+        return new SessionStatement.Close(
+                builders.names.optional(context.identifier()), builders.source.position(context));
     }
 
     @Override
-    public Action visitUnlisten(TarnParser.UnlistenContext context) {
-        return new SessionStatement.Unlisten();
+    public SessionStatement visitUnlisten(TarnParser.UnlistenContext context) {
+        return new SessionStatement.Unlisten(builders.source.position(context));
     }
 
     @Override
-    public Action visitDiscard(TarnParser.DiscardContext context) {
-        return context.TEMPORARY() != null
-                ? Discard.TEMP
-                : Discard.valueOf(context.getStop().getText().toUpperCase(Locale.ROOT));
+    public SessionStatement visitDiscard(TarnParser.DiscardContext context) {
+        String target = context.TEMPORARY() != null ? "TEMP" : context.getStop().getText();
+        return new Discard(Discard.Target.valueOf(target.toUpperCase(Locale.ROOT)), builders.source.position(context));
     }
 }

@@ -34,7 +34,6 @@ import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
-import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.SetSchema;
@@ -162,12 +161,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitStartTransaction(TarnParser.StartTransactionContext context) {
         Position position = source.position(context);
-        return new StartTransaction(modes(context.transactionModes(), position), position);
+        return new StartTransaction(context.BEGIN() != null, modes(context.transactionModes(), position), position);
     }
 
     @Override
     public Statement visitSessionStatement(TarnParser.SessionStatementContext context) {
-        return new SessionStatement(context.accept(new SessionStatementBuilder(builders)), source.position(context));
+        return context.accept(new SessionStatementBuilder(builders));
     }
 
     @Override
@@ -259,9 +258,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitResetVariable(TarnParser.ResetVariableContext context) {
-        Position position = source.position(context);
-        return new SetVariable(
-                variableName(context.variableName()), false, List.of(new DefaultValue(position)), position);
+        return new SetVariable(variableName(context.variableName()), false, List.of(), source.position(context));
     }
 
     @Override

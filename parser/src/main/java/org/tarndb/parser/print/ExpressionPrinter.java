@@ -69,7 +69,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
 
     @Override
     public SqlBuffer visitParameter(Parameter node) {
-        return out.parameter(node.index() + 1);
+        return out.add("$" + (node.index() + 1));
     }
 
     @Override

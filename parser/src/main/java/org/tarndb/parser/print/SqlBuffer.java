@@ -9,21 +9,20 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.ast.type.TypeName;
 
 /** A SQL text buffer with methods that append each kind of node. The printers call each other through it. */
 final class SqlBuffer {
 
     private final StringBuilder text = new StringBuilder();
-    private int parameterCount;
     private final ExpressionPrinter expressions = new ExpressionPrinter(this);
     private final QueryPrinter queries = new QueryPrinter(this);
-    private final StatementPrinter statements = new StatementPrinter(this);
     private final SqlRewriter rewriter;
 
     SqlBuffer() {
@@ -32,15 +31,6 @@ final class SqlBuffer {
 
     SqlBuffer(SqlRewriter rewriter) {
         this.rewriter = rewriter;
-    }
-
-    SqlBuffer parameter(int number) {
-        parameterCount = Math.max(parameterCount, number);
-        return add("$" + number);
-    }
-
-    int parameterCount() {
-        return parameterCount;
     }
 
     SqlBuffer add(String sql) {
@@ -127,10 +117,6 @@ final class SqlBuffer {
         return query.accept(queries);
     }
 
-    SqlBuffer with(With with) {
-        return queries.with(with);
-    }
-
     SqlBuffer subquery(Query query) {
         return add("(").query(query).add(")");
     }
@@ -148,7 +134,16 @@ final class SqlBuffer {
     }
 
     SqlBuffer statement(Statement statement) {
-        return statement.accept(statements);
+        if (statement instanceof WithStatement node) {
+            return queries.with(node.with()).statement(node.body());
+        }
+        if (statement instanceof DmlStatement node) {
+            return new DmlPrinter(this).print(node);
+        }
+        if (statement instanceof Query node) {
+            return query(node);
+        }
+        throw new IllegalArgumentException("only queries and DML statements can be printed");
     }
 
     @Override

@@ -22,10 +22,9 @@ public final class SqlPrinter {
         return "'" + value.replace("'", "''") + "'";
     }
 
-    /** Returns the SQL text of a statement, without a semicolon. */
+    /** Returns the SQL text of a query or DML statement, without a semicolon. */
     public static String print(Statement statement) {
-        SqlBuffer out = new SqlBuffer();
-        return out.statement(statement).toString();
+        return new SqlBuffer().statement(statement).toString();
     }
 
     /** Returns the SQL text of an expression. */
@@ -52,7 +51,7 @@ public final class SqlPrinter {
         return new SqlBuffer(rewriter).expression(expression).toString();
     }
 
-    /** Returns the SQL text of a statement with some of its nodes replaced. */
+    /** Returns the SQL text of a query or DML statement with some of its nodes replaced. */
     public static String rewrite(Statement statement, SqlRewriter rewriter) {
         return new SqlBuffer(rewriter).statement(statement).toString();
     }
@@ -60,10 +59,5 @@ public final class SqlPrinter {
     /** Returns the SQL text of a type name. */
     public static String print(TypeName type) {
         return new SqlBuffer().type(type).toString();
-    }
-
-    /** Returns the highest parameter number in a statement, or 0 if it has no parameters. */
-    public static int parameterCount(Statement statement) {
-        return new SqlBuffer().statement(statement).parameterCount();
     }
 }

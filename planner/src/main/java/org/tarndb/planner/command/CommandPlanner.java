@@ -11,21 +11,12 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.CheckTable;
-import org.tarndb.parser.ast.statement.Checkpoint;
-import org.tarndb.parser.ast.statement.Commit;
-import org.tarndb.parser.ast.statement.DoBlock;
-import org.tarndb.parser.ast.statement.LockTables;
-import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
-import org.tarndb.parser.ast.statement.Savepoint;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.SetSchema;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.ast.statement.Shutdown;
-import org.tarndb.parser.ast.statement.StartTransaction;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
@@ -57,84 +48,33 @@ public final class CommandPlanner {
 
     private CommandPlanner() {}
 
-    /**
-     * Plans a utility statement other than EXPLAIN.
-     *
-     * @return the plan, or null for any other kind of statement
-     */
-    public static @Nullable CommandPlan plan(Statement statement) {
-        if (statement instanceof CheckTable node) {
-            return checkTable(node);
-        }
-        if (statement instanceof ShowVariable node) {
-            return show(node);
-        }
-        if (statement instanceof SetVariable node) {
-            return setVariable(node);
-        }
-        if (statement instanceof DoBlock node) {
-            return Command.of("DO", DoBlockCompiler.compile(node.code()));
-        }
-        if (statement instanceof LockTables node) {
-            return new LockTablesPlan(node);
-        }
-        if (statement instanceof SetConstraints node) {
-            return setConstraints(node);
-        }
-        if (statement instanceof Checkpoint) {
-            return Command.of("CHECKPOINT", session -> session.database().checkpoint());
-        }
-        if (statement instanceof Shutdown) {
-            return Command.of("SHUTDOWN", SessionControl::shutdown);
-        }
-        if (statement instanceof SetSchema node) {
-            return Command.of(
-                    "SET SCHEMA",
-                    session -> session.setVariable(
-                            "search_path", Identifiers.quote(node.name().text()), false));
-        }
-        return planTransactionControl(statement);
+    public static CommandPlan setSchema(SetSchema node) {
+        return Command.of(session ->
+                session.setVariable("search_path", Identifiers.quote(node.name().text()), false));
     }
 
-    private static @Nullable CommandPlan planTransactionControl(Statement statement) {
-        if (statement instanceof StartTransaction node) {
-            return Command.of("START TRANSACTION", session -> session.begin(node.modes()));
-        }
-        if (statement instanceof Commit) {
-            return Command.of("COMMIT", SessionControl::commit);
-        }
-        if (statement instanceof Rollback node) {
-            Identifier savepoint = node.savepoint();
-            return savepoint == null
-                    ? Command.of("ROLLBACK", SessionControl::rollback)
-                    : Command.of("ROLLBACK TO SAVEPOINT", session -> session.rollbackTo(savepoint.text()));
-        }
-        if (statement instanceof Savepoint node) {
-            return Command.of(
-                    "SAVEPOINT", session -> session.setSavepoint(node.name().text()));
-        }
-        if (statement instanceof ReleaseSavepoint node) {
-            return Command.of(
-                    "RELEASE SAVEPOINT", session -> session.release(node.name().text()));
-        }
-        if (statement instanceof SetTransaction node) {
-            return Command.of("SET TRANSACTION", session -> {
-                if (node.session()) {
-                    session.setSessionModes(node.modes());
-                } else {
-                    session.setNextModes(node.modes());
-                }
-            });
-        }
-        return null;
+    public static CommandPlan rollback(Rollback node) {
+        Identifier savepoint = node.savepoint();
+        return Command.of(
+                savepoint == null ? SessionControl::rollback : session -> session.rollbackTo(savepoint.text()));
+    }
+
+    public static CommandPlan setTransaction(SetTransaction node) {
+        return Command.of(session -> {
+            if (node.session()) {
+                session.setSessionModes(node.modes());
+            } else {
+                session.setNextModes(node.modes());
+            }
+        });
     }
 
     /**
      * Verifies the latest confirmed version of a table. Returns one row for the table data and one for each index, foreign
      * key and check constraint.
      */
-    private static CommandPlan checkTable(CheckTable node) {
-        return Command.withResult("CHECK TABLE", CHECK_TABLE_COLUMNS, session -> {
+    public static CommandPlan checkTable(CheckTable node) {
+        return Command.reading(CHECK_TABLE_COLUMNS, session -> {
             DatabaseVersion version = session.database().confirmedVersion();
             TableDef table = new NameResolver(version.usableCatalog(), session.searchPath()).requireTable(node.table());
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -173,12 +113,12 @@ public final class CommandPlanner {
     }
 
     /** Returns the value of one session variable, or the names and values of all variables. */
-    private static CommandPlan show(ShowVariable node) {
+    public static CommandPlan show(ShowVariable node) {
         String name = node.name().toString().toLowerCase(Locale.ROOT);
         List<ResultColumn> columns = node.isAll()
                 ? List.of(ListRows.text("name"), ListRows.text("value"))
                 : List.of(ResultColumn.of(name, SqlType.TEXT));
-        return Command.withResult("SHOW", columns, session -> {
+        return Command.reading(columns, session -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (node.isAll()) {
                 for (String variable : session.variables()) {
@@ -196,22 +136,20 @@ public final class CommandPlanner {
         });
     }
 
-    private static CommandPlan setVariable(SetVariable node) {
-        return Command.of("SET", session -> {
+    public static CommandPlan setVariable(SetVariable node) {
+        return Command.of(session -> {
             String name = node.name().toString().toLowerCase(Locale.ROOT);
-            session.setVariable(name, SettingValues.ofList(name, node.values()), node.local());
+            session.setVariable(
+                    name, node.values().isEmpty() ? null : SettingValues.ofList(name, node.values()), node.local());
         });
     }
 
     /** Sets when deferrable constraints are checked for the rest of the transaction. */
-    private static CommandPlan setConstraints(SetConstraints node) {
-        return Command.of(
-                "SET CONSTRAINTS",
-                session -> session.write(scope -> scope.rows()
-                        .setConstraints(
-                                resolveConstraints(
-                                        node, new NameResolver(scope.view().catalog(), session.searchPath())),
-                                node.deferred())));
+    public static CommandPlan setConstraints(SetConstraints node) {
+        return Command.of(session -> session.write(scope -> scope.rows()
+                .setConstraints(
+                        resolveConstraints(node, new NameResolver(scope.view().catalog(), session.searchPath())),
+                        node.deferred())));
     }
 
     private static @Nullable List<ForeignKeyDef> resolveConstraints(SetConstraints node, NameResolver names) {

@@ -17,7 +17,7 @@ import org.tarndb.storage.error.TarnException;
  * A recursive-descent compiler for the part of PL/pgSQL that migration tools generate: blocks, exception handlers and
  * conditionals, without variables. The embedded SQL is planned when it runs.
  */
-final class DoBlockCompiler {
+public final class DoBlockCompiler {
     private static final int MAX_NESTING = 100;
     private static final Set<String> SQL_COMMANDS = Set.of(
             "ALTER",
@@ -72,7 +72,7 @@ final class DoBlockCompiler {
     }
 
     /** Returns a stateless action. Throws FEATURE_NOT_SUPPORTED for any other PL/pgSQL. */
-    static Consumer<SessionControl> compile(String code) {
+    public static Consumer<SessionControl> compile(String code) {
         DoBlockCompiler compiler = new DoBlockCompiler(code);
         compiler.expect("BEGIN");
         Consumer<SessionControl> block = compiler.block(0);

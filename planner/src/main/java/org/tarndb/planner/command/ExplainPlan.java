@@ -29,8 +29,10 @@ import org.tarndb.txn.memory.QueryMemory;
 /**
  * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
  * statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
+ *
+ * @param name the text to show for a statement that has no operators
  */
-public record ExplainPlan(Explain options, StatementPlan explained) implements CommandPlan {
+public record ExplainPlan(Explain options, StatementPlan explained, String name) implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
 
     @Override
@@ -49,23 +51,29 @@ public record ExplainPlan(Explain options, StatementPlan explained) implements C
     }
 
     @Override
+    public boolean hasEffects() {
+        return options.analyze() && !(explained instanceof QueryPlan);
+    }
+
+    @Override
     public @Nullable Plan operators() {
         return explained.operators();
     }
 
     @Override
-    public String command() {
-        return "EXPLAIN";
-    }
-
-    @Override
     public @Nullable Rows run(SessionControl session) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        for (String line :
-                options.analyze() ? analyze(session) : explained.explain(new Explainer(options.costs(), false, null))) {
+        for (String line : options.analyze()
+                ? analyze(session)
+                : describe(explained, new Explainer(options.costs(), false, null))) {
             rows.add(new @Nullable Object[] {line});
         }
         return new ListRows(COLUMNS, rows);
+    }
+
+    private List<String> describe(StatementPlan plan, Explainer explainer) {
+        List<String> lines = plan.explain(explainer);
+        return lines.isEmpty() ? List.of(name) : lines;
     }
 
     private List<String> analyze(SessionControl session) {
@@ -75,7 +83,7 @@ public record ExplainPlan(Explain options, StatementPlan explained) implements C
         StatementPlan executed = runExplained(session);
         long nanos = clock.getAsLong() - start;
         List<String> lines =
-                new ArrayList<>(executed.explain(new Explainer(options.costs(), options.timing(), profile)));
+                new ArrayList<>(describe(executed, new Explainer(options.costs(), options.timing(), profile)));
         QueryMemory memory = session.context().memory();
         if (memory.peakBytes() > 0 || memory.spilledBytes() > 0) {
             lines.add("Memory: peak=" + MemoryAccount.formatSize(memory.peakBytes()) + " spilled="

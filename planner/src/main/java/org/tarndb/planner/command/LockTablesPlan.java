@@ -23,12 +23,7 @@ import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.lock.LockMode;
 
 /** The plan for LOCK TABLE. */
-record LockTablesPlan(LockTables node) implements CommandPlan {
-    @Override
-    public String command() {
-        return "LOCK TABLE";
-    }
-
+public record LockTablesPlan(LockTables node) implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         for (QualifiedName name : node.tables()) {

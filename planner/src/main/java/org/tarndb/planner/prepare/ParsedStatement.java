@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.SearchPath;
@@ -23,26 +24,26 @@ import org.tarndb.txn.view.ReadView;
 public final class ParsedStatement {
     private final String sql;
     private final SearchPath path;
-    private final Statement statement;
+    private final ParsedSql syntax;
     private final List<@Nullable SqlType> parameterTypes;
     private volatile @Nullable PlannedStatement cachedPlan;
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
-    public ParsedStatement(String sql, SearchPath path, Statement statement) {
-        this(sql, path, statement, List.of());
+    public ParsedStatement(String sql, SearchPath path, ParsedSql syntax) {
+        this(sql, path, syntax, List.of());
     }
 
-    private ParsedStatement(String sql, SearchPath path, Statement statement, List<@Nullable SqlType> parameterTypes) {
+    private ParsedStatement(String sql, SearchPath path, ParsedSql syntax, List<@Nullable SqlType> parameterTypes) {
         this.sql = sql;
         this.path = path;
-        this.statement = statement;
+        this.syntax = syntax;
         this.parameterTypes = Collections.unmodifiableList(parameterTypes);
     }
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
     public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
-        return new ParsedStatement(sql, path, statement, types);
+        return new ParsedStatement(sql, path, syntax, types);
     }
 
     /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
@@ -52,14 +53,14 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, statement, parameterTypes);
+        return new ParsedStatement(text, path, syntax, parameterTypes);
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */
     public boolean readsReplicatedData() {
         Boolean result = readsReplicatedData;
         if (result == null) {
-            result = !(statement instanceof Query) || mentionsReplicatedData(statement);
+            result = !(statement() instanceof Query) || mentionsReplicatedData(statement());
             readsReplicatedData = result;
         }
         return result;
@@ -74,7 +75,11 @@ public final class ParsedStatement {
     }
 
     public Statement statement() {
-        return statement;
+        return syntax.statement();
+    }
+
+    int parameterCount() {
+        return syntax.parameterCount();
     }
 
     /** Returns the cached plan if it is valid for this execution, or else null. */

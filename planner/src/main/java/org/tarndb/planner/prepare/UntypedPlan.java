@@ -7,7 +7,6 @@ import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -20,7 +19,7 @@ public record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) impl
     /** Returns a placeholder if explicit parameter types might resolve a planning error, and otherwise throws the error. */
     public static UntypedPlan orThrow(ParsedStatement parsed, TarnException error) {
         boolean inferred = parsed.parameterTypes().isEmpty() && ParameterTyping.isTypeError(error);
-        int parameters = inferred ? SqlPrinter.parameterCount(parsed.statement()) : 0;
+        int parameters = inferred ? parsed.parameterCount() : 0;
         if (parameters == 0) {
             throw error;
         }
@@ -33,11 +32,6 @@ public record UntypedPlan(StatementKind kind, List<SqlType> parameterTypes) impl
             return dml.returning().isEmpty() ? StatementKind.DML : StatementKind.QUERY;
         }
         return body instanceof Query || body instanceof Explain ? StatementKind.QUERY : StatementKind.COMMAND;
-    }
-
-    @Override
-    public String command() {
-        return "PREPARE";
     }
 
     @Override

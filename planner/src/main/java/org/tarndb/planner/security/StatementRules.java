@@ -1,79 +1,21 @@
 package org.tarndb.planner.security;
 
-import java.util.HashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.AddEnumValue;
-import org.tarndb.parser.ast.statement.AlterIndexBuild;
-import org.tarndb.parser.ast.statement.AlterIndexOptions;
-import org.tarndb.parser.ast.statement.AlterOwner;
-import org.tarndb.parser.ast.statement.AlterPublication;
-import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
-import org.tarndb.parser.ast.statement.AlterUser;
-import org.tarndb.parser.ast.statement.Analyze;
-import org.tarndb.parser.ast.statement.Backup;
-import org.tarndb.parser.ast.statement.ChangePrivileges;
-import org.tarndb.parser.ast.statement.CheckTable;
-import org.tarndb.parser.ast.statement.Checkpoint;
-import org.tarndb.parser.ast.statement.Comment;
-import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
-import org.tarndb.parser.ast.statement.CreateEnum;
-import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
-import org.tarndb.parser.ast.statement.CreatePublication;
-import org.tarndb.parser.ast.statement.CreateSchema;
-import org.tarndb.parser.ast.statement.CreateSequence;
-import org.tarndb.parser.ast.statement.CreateTable;
-import org.tarndb.parser.ast.statement.CreateTableAs;
-import org.tarndb.parser.ast.statement.CreateTag;
-import org.tarndb.parser.ast.statement.CreateUser;
-import org.tarndb.parser.ast.statement.CreateView;
-import org.tarndb.parser.ast.statement.Delete;
-import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.DropBehavior;
-import org.tarndb.parser.ast.statement.DropOwned;
-import org.tarndb.parser.ast.statement.DropPublication;
-import org.tarndb.parser.ast.statement.DropTag;
-import org.tarndb.parser.ast.statement.DropUser;
-import org.tarndb.parser.ast.statement.ExpireSnapshots;
-import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.statement.LockTables;
-import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.parser.ast.statement.PublishTables;
-import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Reindex;
-import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
-import org.tarndb.parser.ast.statement.RenameEnumValue;
-import org.tarndb.parser.ast.statement.Rollback;
-import org.tarndb.parser.ast.statement.Savepoint;
-import org.tarndb.parser.ast.statement.SessionStatement;
-import org.tarndb.parser.ast.statement.SetConstraints;
-import org.tarndb.parser.ast.statement.SetDatabase;
-import org.tarndb.parser.ast.statement.SetSchema;
-import org.tarndb.parser.ast.statement.SetTransaction;
-import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.ShowCatalog;
-import org.tarndb.parser.ast.statement.ShowSnapshots;
-import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.ast.statement.Shutdown;
-import org.tarndb.parser.ast.statement.StartTransaction;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.Truncate;
-import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.IndexDef;
@@ -86,7 +28,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.indexbuild.IndexBuild;
 
 /**
- * The authorization rule for each kind of statement. Only administrators may run a statement that has no rule.
+ * The authorization rules of DDL and utility statements. Each throws INSUFFICIENT_PRIVILEGE if it denies a statement.
  *
  * <p>A rule passes if a name does not exist, so that the statement reports the usual error. The caller must therefore
  * apply it to every catalog in which the statement resolves names.
@@ -94,82 +36,6 @@ import org.tarndb.txn.indexbuild.IndexBuild;
  * @param user the current privileges, which may be newer than the catalog of {@code names}
  */
 public record StatementRules(Authorizer user, NameResolver names, Database database) {
-    private static final Map<Class<?>, BiConsumer<StatementRules, Statement>> RULES = new HashMap<>();
-
-    static {
-        // These affect only the session, or nothing.
-        allow(StartTransaction.class, Commit.class, Rollback.class, Savepoint.class, ReleaseSavepoint.class);
-        allow(SetTransaction.class, SetConstraints.class, SetSchema.class, SetVariable.class, ShowVariable.class);
-        allow(Analyze.class, CreateExtension.class);
-        // Each statement of the block is checked when it runs.
-        allow(DoBlock.class);
-        // The statement that this one prepares or opens is checked when it runs.
-        allow(SessionStatement.class);
-        // The plans of these carry their RequiredPrivileges.
-        allow(Query.class, Insert.class, Update.class, Delete.class, Merge.class, WithStatement.class);
-        // These check the schema, and any referenced table, when they resolve it.
-        allow(CreateTable.class, CreateTableAs.class, CreateView.class, CreateSequence.class, CreateEnum.class);
-        // The executors of these check each object as they reach it.
-        allow(ChangePrivileges.class, AlterUser.class, DropOwned.class, LockTables.class);
-
-        restrict("manage users", CreateUser.class, DropUser.class, ReassignOwned.class);
-        restrict("administer the database", SetDatabase.class, Checkpoint.class, Backup.class, Shutdown.class);
-        restrict("manage publications", CreatePublication.class, AlterPublication.class, DropPublication.class);
-        restrict(
-                "access table snapshots",
-                PublishTables.class,
-                ShowSnapshots.class,
-                ExpireSnapshots.class,
-                CreateTag.class,
-                DropTag.class);
-
-        define(Explain.class, (rules, node) -> rules.check(node.statement()));
-
-        define(Copy.class, StatementRules::copy);
-        define(ShowCatalog.class, StatementRules::show);
-        define(CheckTable.class, (rules, node) -> rules.requireOwner(ObjectType.TABLE, node.table()));
-        define(CreateSchema.class, (rules, node) -> rules.user.require(ObjectAddress.DATABASE, Privilege.CREATE));
-        define(AlterTable.class, StatementRules::alterTable);
-        define(Truncate.class, StatementRules::truncate);
-        define(CreateIndex.class, StatementRules::createIndex);
-        define(Reindex.class, StatementRules::reindex);
-        define(AlterIndexBuild.class, (rules, node) -> rules.requireOwner(ObjectType.INDEX, node.name()));
-        define(AlterIndexOptions.class, (rules, node) -> rules.requireOwner(ObjectType.INDEX, node.name()));
-        define(AlterSequence.class, (rules, node) -> rules.requireOwner(ObjectType.SEQUENCE, node.name()));
-        define(AddEnumValue.class, (rules, node) -> rules.requireOwner(ObjectType.TYPE, node.name()));
-        define(RenameEnumValue.class, (rules, node) -> rules.requireOwner(ObjectType.TYPE, node.name()));
-        define(AlterOwner.class, (rules, node) -> rules.requireOwner(node.type(), node.name()));
-        define(Comment.class, (rules, node) -> rules.requireOwner(node.type(), node.name()));
-        define(Rename.class, StatementRules::rename);
-        define(Drop.class, StatementRules::drop);
-    }
-
-    private static void allow(Class<?>... kinds) {
-        Stream.of(kinds).forEach(kind -> define(kind, (rules, node) -> {}));
-    }
-
-    private static void restrict(String action, Class<?>... kinds) {
-        Stream.of(kinds).forEach(kind -> define(kind, (rules, node) -> rules.user.requireAdministrator(action)));
-    }
-
-    private static <T> void define(Class<T> kind, BiConsumer<StatementRules, T> rule) {
-        RULES.put(kind, (rules, node) -> rule.accept(rules, kind.cast(node)));
-    }
-
-    static Set<Class<?>> kinds() {
-        return Set.copyOf(RULES.keySet());
-    }
-
-    static Class<?> kindOf(Statement statement) {
-        return statement instanceof Query ? Query.class : statement.getClass();
-    }
-
-    /** Throws INSUFFICIENT_PRIVILEGE if the user may not run a statement. */
-    public void check(Statement statement) {
-        RULES.getOrDefault(kindOf(statement), (rules, node) -> rules.user.requireAdministrator("run this statement"))
-                .accept(this, statement);
-    }
-
     private Stream<SchemaObject> find(QualifiedName name) {
         return Stream.ofNullable(names.find(name));
     }
@@ -187,7 +53,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 Stream.ofNullable(names.catalog().tableOfConstraint(resolved)));
     }
 
-    private void requireOwner(ObjectType type, QualifiedName name) {
+    public void requireOwner(ObjectType type, QualifiedName name) {
         if (type != ObjectType.SCHEMA) {
             find(type, name).forEach(user::requireOwner);
         } else if (names.catalog().schemas().contains(name.last().text())) {
@@ -199,13 +65,13 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         user.requireOnSchema(object.name().schema(), Privilege.CREATE);
     }
 
-    private void copy(Copy node) {
+    public void copy(Copy node) {
         if (node.file() != null) {
             user.requireAdministrator("COPY to or from a file");
         }
     }
 
-    private void show(ShowCatalog node) {
+    public void show(ShowCatalog node) {
         if (node.name() != null) {
             find(node.name()).map(ObjectAddress::of).forEach(user::requireVisible);
         } else if (node.kind() != ShowCatalog.Kind.SHOW_TABLES && node.kind() != ShowCatalog.Kind.SHOW_INDEXES) {
@@ -213,7 +79,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    private void alterTable(AlterTable node) {
+    public void alterTable(AlterTable node) {
         requireOwner(node.type(), node.table());
         for (AlterTableAction action : node.actions()) {
             if (action instanceof AlterTableAction.AddConstraint add) {
@@ -230,7 +96,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    private void truncate(Truncate node) {
+    public void truncate(Truncate node) {
         Set<SchemaObject> tables = new LinkedHashSet<>();
         for (SchemaObject table : node.tables().stream().flatMap(this::find).toList()) {
             if (node.behavior() == DropBehavior.CASCADE) {
@@ -248,7 +114,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    private void createIndex(CreateIndex node) {
+    public void createIndex(CreateIndex node) {
         requireOwner(ObjectType.TABLE, node.table());
         find(node.table()).forEach(table -> {
             requireCreateBeside(table);
@@ -267,12 +133,12 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    private void reindex(Reindex node) {
+    public void reindex(Reindex node) {
         find(ObjectType.valueOf(node.target().name()), node.name())
                 .forEach(table -> user.require(table, Privilege.MAINTAIN));
     }
 
-    private void rename(Rename node) {
+    public void rename(Rename node) {
         requireOwner(node.type(), node.name());
         if (node.type() == ObjectType.SCHEMA) {
             user.require(ObjectAddress.DATABASE, Privilege.CREATE);
@@ -284,7 +150,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     /** Lets the owner of a schema drop any object in it, as PostgreSQL does. */
-    private void drop(Drop node) {
+    public void drop(Drop node) {
         for (QualifiedName name : node.names()) {
             if (node.type() == ObjectType.SCHEMA) {
                 requireOwner(ObjectType.SCHEMA, name);

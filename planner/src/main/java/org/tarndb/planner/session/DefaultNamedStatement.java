@@ -2,24 +2,15 @@ package org.tarndb.planner.session;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.Copy;
-import org.tarndb.parser.ast.statement.CreateTableAs;
-import org.tarndb.parser.ast.statement.Delete;
-import org.tarndb.parser.ast.statement.DmlStatement;
-import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
@@ -122,34 +113,9 @@ final class DefaultNamedStatement implements NamedStatement {
         if (prepared == null) {
             return "";
         }
-        Statement body = syntax() instanceof WithStatement with ? with.body() : syntax();
-        if (body instanceof DmlStatement) {
-            return body instanceof Insert
-                    ? "INSERT 0"
-                    : body instanceof Update ? "UPDATE" : body instanceof Delete ? "DELETE" : "MERGE";
-        }
-        if (body instanceof CreateTableAs || !(prepared.planned().plan() instanceof CommandPlan plan)) {
-            return body instanceof Copy ? "COPY" : "SELECT";
-        }
-        return switch (plan.command()) {
-            case "START TRANSACTION" -> spelling("START", "START TRANSACTION", "BEGIN");
-            case "SET", "SET SCHEMA", "SET TRANSACTION" -> spelling("RESET", "RESET", "SET");
-            case "ROLLBACK TO SAVEPOINT" -> "ROLLBACK";
-            case "RELEASE SAVEPOINT" -> "RELEASE";
-            default -> plan.command().replace(" ONLINE", "");
-        };
-    }
-
-    /** Chooses between the tags of synonyms that have the same syntax tree. */
-    private String spelling(String keyword, String tag, String otherwise) {
-        return sql().regionMatches(
-                                true,
-                                Objects.requireNonNull(syntax()).position().offset(),
-                                keyword,
-                                0,
-                                keyword.length())
-                ? tag
-                : otherwise;
+        return prepared.planned().plan() instanceof SessionCommands.Delegation plan && plan.tag() != null
+                ? plan.tag()
+                : StatementTable.tag(prepared.parsed().statement());
     }
 
     @Override

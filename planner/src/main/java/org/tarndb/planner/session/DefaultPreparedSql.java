@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +19,9 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
-import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
-import org.tarndb.planner.exec.statement.QueryPlan;
-import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -42,8 +37,6 @@ import org.tarndb.storage.type.SqlType;
  * thread-safe.
  */
 final class DefaultPreparedSql implements PreparedSql {
-    private static final Pattern READING_COMMAND = Pattern.compile("SHOW|CHECK TABLE|FETCH|SELECT");
-
     private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
@@ -101,14 +94,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     @Override
     public boolean hasEffects() {
-        StatementPlan plan = typed().plan();
-        if (plan instanceof ExplainPlan explain) {
-            return explain.options().analyze() && !(explain.explained() instanceof QueryPlan);
-        }
-
-        return plan instanceof CommandPlan command
-                ? !READING_COMMAND.matcher(command.command()).lookingAt()
-                : !(plan instanceof QueryPlan);
+        return typed().plan().hasEffects();
     }
 
     /** Returns whether the current plan can be used for some parameter values. */

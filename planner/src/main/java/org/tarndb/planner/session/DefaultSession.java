@@ -206,7 +206,7 @@ public final class DefaultSession implements Session {
     private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
         StatementContext context = context(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            return plan(parsed, planningView(parsed), context);
+            return engine.plan(this, parsed, planningView(parsed), context);
         } finally {
             context.close();
         }
@@ -247,15 +247,6 @@ public final class DefaultSession implements Session {
                             List.of(),
                             RequiredPrivileges.NONE));
         }
-    }
-
-    private PlannedStatement plan(ParsedStatement parsed, ReadView view, StatementContext context) {
-        if (!(parsed.statement() instanceof SessionStatement node)) {
-            return engine.plan(parsed, view, context);
-        }
-        CommandPlan plan =
-                new SessionCommands(this).plan(node.action(), parsed.parameterTypes(), context.cancellation());
-        return PlannedStatement.of(plan, Map.of(), view, List.of(), RequiredPrivileges.NONE);
     }
 
     /** Returns the context of the running statement, or one without parameter values outside a statement. */
@@ -613,7 +604,7 @@ public final class DefaultSession implements Session {
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());
-            planned = plan(parsed, view, context);
+            planned = engine.plan(this, parsed, view, context);
             prepared.setPlanned(parsed, planned);
         }
         identity.authorize(prepared.parsed().statement(), view);

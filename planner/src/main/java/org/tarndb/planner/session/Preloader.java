@@ -34,7 +34,7 @@ final class Preloader implements AutoCloseable {
             // These run in the order in which the opening thread needs their classes.
             new TableChecks.Cache();
             new PlanCache(1);
-            new SqlParser().parse("SELECT a FROM t WHERE b = 1");
+            StatementTable.tag(new SqlParser().parse("SELECT a FROM t WHERE b = 1"));
             if (!closed) {
                 CalciteLoader.load();
             }

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -53,7 +52,7 @@ record PreparedScript(
     /** Parses the statement, because only the grammar distinguishes a marker from the JSON operator. */
     private static int countParameters(ScriptStatement statement) {
         try {
-            return SqlPrinter.parameterCount(new SqlParser().parse(statement.text()));
+            return new SqlParser().parse(statement.text(), () -> {}).parameterCount();
         } catch (ParseException e) {
             throw locate(StatementErrors.from(e), statement);
         }

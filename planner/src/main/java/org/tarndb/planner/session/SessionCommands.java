@@ -35,14 +35,23 @@ import org.tarndb.storage.type.SqlType;
 final class SessionCommands {
     private final DefaultSession session;
     private final SessionObjects objects;
+    private final List<@Nullable SqlType> parameterTypes;
+    private final Cancellation planning;
 
-    SessionCommands(DefaultSession session) {
+    SessionCommands(DefaultSession session, List<@Nullable SqlType> parameterTypes, Cancellation planning) {
         this.session = session;
         this.objects = session.objects();
+        this.parameterTypes = parameterTypes;
+        this.planning = planning;
     }
 
-    /** A command that returns the rows or the update count of another statement. */
-    private record Delegation(String command, List<ResultColumn> columns, Function<Cancellation, Result> body)
+    /**
+     * A command that returns the rows or the update count of another statement.
+     *
+     * @param tag the other statement's command tag, if it replaces the command's own
+     */
+    record Delegation(
+            @Nullable String tag, List<ResultColumn> columns, boolean hasEffects, Function<Cancellation, Result> body)
             implements CommandPlan {
         @Override
         public Result execute(SessionControl control) {
@@ -55,36 +64,32 @@ final class SessionCommands {
         }
     }
 
-    CommandPlan plan(
-            SessionStatement.Action action, List<@Nullable SqlType> parameterTypes, Cancellation cancellation) {
-        if (action instanceof SessionStatement.Prepare node) {
-            return Command.of("PREPARE", control -> prepare(node, control.cancellation()));
-        }
-        if (action instanceof SessionStatement.Execute node) {
-            DefaultNamedStatement statement = objects.statement(node.name().text());
-            return new Delegation(
-                    statement.command(), statement.columns(), running -> execute(statement, node, running));
-        }
-        if (action instanceof SessionStatement.Deallocate node) {
-            return deallocate(node.name());
-        }
-        if (action instanceof SessionStatement.Declare node) {
-            DefaultNamedStatement query = prepare(node.query(), parameterTypes, cancellation);
-            return Command.of("DECLARE CURSOR", query.parameterTypes(), control -> declare(node, query, control));
-        }
-        if (action instanceof SessionStatement.Fetch node) {
-            DefaultPortal cursor = objects.portal(node.name().text());
-            return new Delegation(
-                    node.move() ? "MOVE" : "FETCH",
-                    node.move() ? List.of() : cursor.statement().columns(),
-                    running -> fetch(cursor, node, running));
-        }
-        if (action instanceof SessionStatement.Close node) {
-            return close(node.name());
-        }
-        return action instanceof Discard target
-                ? Command.of("DISCARD " + target, control -> discard(target))
-                : Command.of("UNLISTEN", control -> {});
+    CommandPlan prepare(SessionStatement.Prepare node) {
+        return Command.of(control -> prepare(node, control.cancellation()));
+    }
+
+    CommandPlan execute(SessionStatement.Execute node) {
+        DefaultNamedStatement statement = objects.statement(node.name().text());
+        DefaultPreparedSql prepared = statement.prepared();
+        return new Delegation(
+                statement.command(),
+                statement.columns(),
+                prepared != null && prepared.hasEffects(),
+                running -> execute(statement, node, running));
+    }
+
+    CommandPlan declare(SessionStatement.Declare node) {
+        DefaultNamedStatement query = prepare(node.query(), parameterTypes, planning);
+        return Command.of(query.parameterTypes(), control -> declare(node, query, control));
+    }
+
+    CommandPlan fetch(SessionStatement.Fetch node) {
+        DefaultPortal cursor = objects.portal(node.name().text());
+        return new Delegation(
+                null,
+                node.move() ? List.of() : cursor.statement().columns(),
+                node.move(),
+                running -> fetch(cursor, node, running));
     }
 
     private void prepare(SessionStatement.Prepare node, Cancellation cancellation) {
@@ -139,11 +144,11 @@ final class SessionCommands {
         }
     }
 
-    private CommandPlan deallocate(@Nullable Identifier name) {
+    CommandPlan deallocate(@Nullable Identifier name) {
         if (name == null) {
-            return Command.of("DEALLOCATE ALL", control -> objects.closeNamedStatements());
+            return Command.of(control -> objects.closeNamedStatements());
         }
-        return Command.of("DEALLOCATE", control -> {
+        return Command.of(control -> {
             objects.statement(name.text());
             objects.closeStatement(name.text());
         });
@@ -193,26 +198,26 @@ final class SessionCommands {
         }
     }
 
-    private CommandPlan close(@Nullable Identifier name) {
+    CommandPlan close(@Nullable Identifier name) {
         if (name == null) {
-            return Command.of("CLOSE CURSOR ALL", control -> objects.closePortals());
+            return Command.of(control -> objects.closePortals());
         }
-        return Command.of("CLOSE CURSOR", control -> {
+        return Command.of(control -> {
             objects.portal(name.text());
             objects.closePortal(name.text());
         });
     }
 
-    private void discard(Discard target) {
-        boolean all = target == Discard.ALL;
-        if (all || target == Discard.TEMP) {
+    void discard(Discard.Target target) {
+        boolean all = target == Discard.Target.ALL;
+        if (all || target == Discard.Target.TEMP) {
             if (session.inTransaction()) {
                 throw new TarnException(
                         ErrorCode.ACTIVE_TRANSACTION, "DISCARD " + target + " cannot run inside a transaction block");
             }
             session.settings().dropTemporarySchema();
         }
-        if (all || target == Discard.SEQUENCES) {
+        if (all || target == Discard.Target.SEQUENCES) {
             session.services().catalog().discardSequenceValues();
         }
         if (all) {

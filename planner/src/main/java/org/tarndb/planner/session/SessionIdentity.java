@@ -106,9 +106,9 @@ final class SessionIdentity {
 
     void authorize(Statement statement, ReadView view, Catalog newest) {
         Authorizer user = new Authorizer(newest, current().id());
-        rules(user, view.catalog()).check(statement);
+        StatementTable.authorize(statement, rules(user, view.catalog()));
         if (newest != view.catalog()) {
-            rules(user, newest).check(statement);
+            StatementTable.authorize(statement, rules(user, newest));
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -20,7 +21,7 @@ import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.planner.prepare.StatementPlanner;
+import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.SearchPath;
@@ -43,7 +44,7 @@ public final class SqlEngine implements AutoCloseable {
     private final Database database;
     private final Runnable shutdown;
     private final SqlParser parser = new SqlParser();
-    private final StatementPlanner planner;
+    private final QueryPlanners planners;
     private final TableChecks.Cache checks = new TableChecks.Cache();
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
     private final GenericPlans genericPlans = new GenericPlans();
@@ -71,7 +72,7 @@ public final class SqlEngine implements AutoCloseable {
     SqlEngine(Database database, Runnable shutdown, PlanningPath path) {
         this.database = database;
         this.shutdown = shutdown;
-        this.planner = new StatementPlanner(database, path == PlanningPath.SIMPLE_FIRST);
+        this.planners = new QueryPlanners(database, path == PlanningPath.SIMPLE_FIRST);
         this.timer = new StatementTimer(database.env(), database.name());
         database.metrics().defer(this::registerMetrics);
         if (database.isReplicated()) {
@@ -211,16 +212,19 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Returns the cached plan if it is valid for this execution, or else plans the statement. */
-    PlannedStatement plan(ParsedStatement parsed, ReadView view, StatementContext context) {
+    PlannedStatement plan(DefaultSession session, ParsedStatement parsed, ReadView view, StatementContext context) {
+        boolean shared = !(parsed.statement() instanceof SessionStatement);
         PlannedStatement planned = parsed.planFor(view, context);
-        (planned == null ? planMisses : planHits).increment();
+        if (shared) {
+            (planned == null ? planMisses : planHits).increment();
+        }
         if (planned != null) {
             return planned;
         }
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             planned = PlannedStatement.of(
-                    planner.plan(parsed.statement(), parsed.path(), view, parsed.parameterTypes(), context, privileges),
+                    new StatementPlanner(session, parsed, view, context, privileges).plan(parsed.statement()),
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
@@ -231,7 +235,7 @@ public final class SqlEngine implements AutoCloseable {
                     .withDetail("The stack depth limit was exceeded.");
         }
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
-        if (view.catalog() == database.confirmed().catalog()) {
+        if (shared && view.catalog() == database.confirmed().catalog()) {
             parsed.setPlan(planned);
         }
         return planned;
@@ -248,7 +252,11 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     InformationSchema systemViews() {
-        return planner.systemViews();
+        return planners.systemViews();
+    }
+
+    QueryPlanners planners() {
+        return planners;
     }
 
     StatementTimer timer() {

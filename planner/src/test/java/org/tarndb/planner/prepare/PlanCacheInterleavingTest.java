@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.testkit.Interleavings;
 
@@ -20,7 +20,7 @@ import org.tarndb.storage.testkit.Interleavings;
 @Tag(Interleavings.TAG)
 @Timeout(120)
 class PlanCacheInterleavingTest {
-    private static final Statement PARSED = new SqlParser().parse("SELECT 1");
+    private static final ParsedSql PARSED = new SqlParser().parse("SELECT 1", () -> {});
 
     /** Creates an entry. The syntax tree is a placeholder because it is not part of the cache key. */
     private static ParsedStatement statement(int number) {

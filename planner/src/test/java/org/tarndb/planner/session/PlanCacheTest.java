@@ -23,7 +23,7 @@ class PlanCacheTest {
     private static final List<@Nullable SqlType> NO_TYPES = List.of();
 
     private static ParsedStatement statement(String schema, String sql) {
-        return new ParsedStatement(sql, SearchPath.of(schema), new SqlParser().parse(sql));
+        return new ParsedStatement(sql, SearchPath.of(schema), new SqlParser().parse(sql, () -> {}));
     }
 
     @Test

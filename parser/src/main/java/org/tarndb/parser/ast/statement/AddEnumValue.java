@@ -16,9 +16,4 @@ public record AddEnumValue(
         boolean before,
         @Nullable String neighbor,
         Position position)
-        implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAddEnumValue(this);
-    }
-}
+        implements Statement {}

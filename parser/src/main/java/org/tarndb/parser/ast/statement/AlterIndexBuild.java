@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -11,10 +10,5 @@ public record AlterIndexBuild(QualifiedName name, Action action, Position positi
         PAUSE,
         RESUME,
         CANCEL
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAlterIndexBuild(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -9,10 +8,5 @@ import org.tarndb.parser.ast.QualifiedName;
 public record AlterIndexOptions(QualifiedName name, List<Option> options, Position position) implements Statement {
     public AlterIndexOptions {
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAlterIndexOptions(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
@@ -20,10 +19,5 @@ public record AlterPublication(Identifier name, Action action, List<Option> opti
 
     public AlterPublication {
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAlterPublication(this);
     }
 }

@@ -6,9 +6,4 @@ import org.tarndb.parser.ast.Position;
 
 /** {@code ALTER {USER | ROLE} name {options | RENAME TO newName}}. */
 public record AlterUser(
-        Identifier name, UserOptions options, @Nullable Identifier newName, Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAlterUser(this);
-    }
-}
+        Identifier name, UserOptions options, @Nullable Identifier newName, Position position) implements Statement {}

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
@@ -11,11 +10,6 @@ import org.tarndb.parser.ast.QualifiedName;
 public record Analyze(boolean vacuum, List<Target> targets, Position position) implements Statement {
     public Analyze {
         targets = List.copyOf(targets);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitAnalyze(this);
     }
 
     /** A table and an optional list of its columns. */

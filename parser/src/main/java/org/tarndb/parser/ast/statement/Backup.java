@@ -23,15 +23,15 @@ public record Backup(
         BACKUP_TO,
         SHOW_BACKUPS_FROM,
         CHECK_BACKUPS_FROM,
-        RESTORE_FROM
+        RESTORE_FROM;
+
+        /** Returns the keywords without the preposition. */
+        public String command() {
+            return name().substring(0, name().lastIndexOf('_')).replace('_', ' ');
+        }
     }
 
     public Backup {
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitBackup(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
@@ -36,10 +35,5 @@ public record ChangePrivileges(
         privileges = List.copyOf(privileges);
         names = List.copyOf(names);
         grantees = List.copyOf(grantees);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitChangePrivileges(this);
     }
 }

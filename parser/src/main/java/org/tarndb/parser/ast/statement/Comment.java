@@ -14,9 +14,4 @@ public record Comment(
         QualifiedName name,
         @Nullable Identifier member,
         @Nullable String text,
-        Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitComment(this);
-    }
-}
+        Position position) implements Statement {}

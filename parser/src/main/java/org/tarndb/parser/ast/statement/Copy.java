@@ -30,11 +30,6 @@ public record Copy(
         options = List.copyOf(options);
     }
 
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCopy(this);
-    }
-
     /** An option with a value, a list of columns, or neither. The value {@code *} stands for all columns. */
     public record CopyOption(Identifier name, @Nullable String value, List<Identifier> columns, Position position)
             implements Node {

@@ -1,13 +1,7 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
 /** {@code CREATE EXTENSION name} or {@code COMMENT ON EXTENSION name}, without their other clauses. */
-public record CreateExtension(Identifier name, Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateExtension(this);
-    }
-}
+public record CreateExtension(Identifier name, Position position) implements Statement {}

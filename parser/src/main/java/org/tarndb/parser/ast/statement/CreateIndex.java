@@ -37,9 +37,4 @@ public record CreateIndex(
         include = List.copyOf(include);
         options = List.copyOf(options);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateIndex(this);
-    }
 }

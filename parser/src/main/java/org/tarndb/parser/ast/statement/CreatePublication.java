@@ -27,9 +27,4 @@ public record CreatePublication(
         tables = List.copyOf(tables);
         options = List.copyOf(options);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreatePublication(this);
-    }
 }

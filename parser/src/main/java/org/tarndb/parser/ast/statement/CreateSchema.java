@@ -6,10 +6,4 @@ import org.tarndb.parser.ast.Position;
 
 /** {@code CREATE SCHEMA [IF NOT EXISTS] name [AUTHORIZATION owner]}. */
 public record CreateSchema(
-        Identifier name, boolean ifNotExists, @Nullable Identifier owner, Position position) implements Statement {
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateSchema(this);
-    }
-}
+        Identifier name, boolean ifNotExists, @Nullable Identifier owner, Position position) implements Statement {}

@@ -26,9 +26,4 @@ public record CreateTable(
         constraints = List.copyOf(constraints);
         options = List.copyOf(options);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateTable(this);
-    }
 }

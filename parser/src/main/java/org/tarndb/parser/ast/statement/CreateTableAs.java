@@ -21,9 +21,4 @@ public record CreateTableAs(
     public CreateTableAs {
         columns = List.copyOf(columns);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateTableAs(this);
-    }
 }

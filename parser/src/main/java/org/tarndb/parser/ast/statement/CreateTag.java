@@ -17,9 +17,4 @@ public record CreateTag(
     public CreateTag {
         options = List.copyOf(options);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateTag(this);
-    }
 }

@@ -1,13 +1,7 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
 /** {@code CREATE {USER | ROLE} name options}. The two forms differ only in the default of LOGIN. */
-public record CreateUser(Identifier name, UserOptions options, Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateUser(this);
-    }
-}
+public record CreateUser(Identifier name, UserOptions options, Position position) implements Statement {}

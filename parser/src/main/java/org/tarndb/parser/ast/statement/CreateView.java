@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
@@ -18,10 +17,5 @@ public record CreateView(
         implements Statement {
     public CreateView {
         columns = List.copyOf(columns);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitCreateView(this);
     }
 }

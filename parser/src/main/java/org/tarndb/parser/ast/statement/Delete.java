@@ -22,9 +22,4 @@ public record Delete(
         using = List.copyOf(using);
         returning = List.copyOf(returning);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDelete(this);
-    }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
@@ -9,10 +8,5 @@ import org.tarndb.parser.ast.Position;
 public record DropOwned(List<Identifier> users, DropBehavior behavior, Position position) implements Statement {
     public DropOwned {
         users = List.copyOf(users);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDropOwned(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
@@ -10,10 +9,5 @@ public record DropTag(Identifier name, boolean ifExists, String location, List<O
         implements Statement {
     public DropTag {
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDropTag(this);
     }
 }

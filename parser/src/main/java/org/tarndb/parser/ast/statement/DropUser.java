@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
@@ -9,10 +8,5 @@ import org.tarndb.parser.ast.Position;
 public record DropUser(List<Identifier> names, boolean ifExists, Position position) implements Statement {
     public DropUser {
         names = List.copyOf(names);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitDropUser(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
 /** {@code EXPIRE SNAPSHOTS FROM 'uri' RETAIN ...}, which deletes published versions outside the retention policy. */
@@ -9,10 +8,5 @@ public record ExpireSnapshots(String location, Retention retain, List<Option> op
         implements Statement {
     public ExpireSnapshots {
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitExpireSnapshots(this);
     }
 }

@@ -1,14 +1,7 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
 /** {@code EXPLAIN [(options)] statement}. Options that have no effect in Tarn are not recorded. */
 public record Explain(boolean analyze, boolean costs, boolean timing, Statement statement, Position position)
-        implements Statement {
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitExplain(this);
-    }
-}
+        implements Statement {}

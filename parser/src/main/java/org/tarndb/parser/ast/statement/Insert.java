@@ -31,11 +31,6 @@ public record Insert(
         returning = List.copyOf(returning);
     }
 
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitInsert(this);
-    }
-
     /**
      * {@code ON CONFLICT [(keys) [WHERE predicate] | ON CONSTRAINT name] DO {NOTHING | UPDATE SET ... [WHERE ...]}}.
      *

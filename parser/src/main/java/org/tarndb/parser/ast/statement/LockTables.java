@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -22,10 +21,5 @@ public record LockTables(List<QualifiedName> tables, Mode mode, boolean nowait, 
 
     public LockTables {
         tables = List.copyOf(tables);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitLockTables(this);
     }
 }

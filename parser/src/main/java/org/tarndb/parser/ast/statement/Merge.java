@@ -26,11 +26,6 @@ public record Merge(
         returning = List.copyOf(returning);
     }
 
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitMerge(this);
-    }
-
     /** {@code WHEN [NOT] MATCHED [AND condition] THEN action}. */
     public record MergeBranch(Match match, @Nullable Expression condition, MergeAction action, Position position)
             implements Node {

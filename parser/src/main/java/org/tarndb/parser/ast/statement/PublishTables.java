@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -11,10 +10,5 @@ public record PublishTables(List<QualifiedName> tables, String location, List<Op
     public PublishTables {
         tables = List.copyOf(tables);
         options = List.copyOf(options);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitPublishTables(this);
     }
 }

@@ -12,9 +12,4 @@ public record Reindex(
         INDEX,
         TABLE
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitReindex(this);
-    }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
@@ -8,9 +7,4 @@ import org.tarndb.parser.ast.QualifiedName;
 /** {@code ALTER type [IF EXISTS] name {RENAME TO | SET SCHEMA} target}. */
 public record Rename(
         ObjectType type, QualifiedName name, boolean ifExists, boolean setSchema, Identifier target, Position position)
-        implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitRename(this);
-    }
-}
+        implements Statement {}

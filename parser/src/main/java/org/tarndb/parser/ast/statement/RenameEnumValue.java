@@ -1,14 +1,8 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
 /** {@code ALTER TYPE name RENAME VALUE label TO newLabel}. */
 public record RenameEnumValue(QualifiedName name, String label, String newLabel, Position position)
-        implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitRenameEnumValue(this);
-    }
-}
+        implements Statement {}

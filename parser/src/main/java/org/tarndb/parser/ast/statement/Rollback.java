@@ -5,10 +5,4 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
 /** {@code ROLLBACK [WORK] [TO [SAVEPOINT] savepoint]}. */
-public record Rollback(@Nullable Identifier savepoint, Position position) implements Statement {
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitRollback(this);
-    }
-}
+public record Rollback(@Nullable Identifier savepoint, Position position) implements Statement {}

@@ -9,41 +9,37 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.type.TypeName;
 
 /** A statement that manages the prepared statements, cursors or other private state of a session. */
-public record SessionStatement(Action action, Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitSessionStatement(this);
-    }
-
-    /** The form of the statement. */
-    public sealed interface Action {}
-
+public sealed interface SessionStatement extends Statement {
     /** {@code PREPARE name [(types)] AS statement}. */
-    public record Prepare(Identifier name, List<TypeName> types, Statement statement) implements Action {}
+    record Prepare(Identifier name, List<TypeName> types, Statement statement, Position position)
+            implements SessionStatement {}
 
     /** {@code EXECUTE name [(arguments)]}. */
-    public record Execute(Identifier name, List<Expression> arguments) implements Action {}
+    record Execute(Identifier name, List<Expression> arguments, Position position) implements SessionStatement {}
 
     /** {@code DEALLOCATE name}. A null name stands for ALL. */
-    public record Deallocate(@Nullable Identifier name) implements Action {}
+    record Deallocate(@Nullable Identifier name, Position position) implements SessionStatement {}
 
     /** {@code DECLARE name CURSOR [WITH HOLD] FOR query}. */
-    public record Declare(Identifier name, boolean hold, Query query) implements Action {}
+    record Declare(Identifier name, boolean hold, Query query, Position position) implements SessionStatement {}
 
     /** {@code FETCH count FROM name}, or MOVE. The count of ALL is {@link Long#MAX_VALUE}. */
-    public record Fetch(Identifier name, long count, boolean move) implements Action {}
+    record Fetch(Identifier name, long count, boolean move, Position position) implements SessionStatement {}
 
     /** {@code CLOSE name}. A null name stands for ALL. */
-    public record Close(@Nullable Identifier name) implements Action {}
+    record Close(@Nullable Identifier name, Position position) implements SessionStatement {}
 
     /** {@code UNLISTEN}, which connection pools send. It has no effect, because there is no LISTEN. */
-    public record Unlisten() implements Action {}
+    record Unlisten(Position position) implements SessionStatement {}
 
-    /** The forms of {@code DISCARD}. */
-    public enum Discard implements Action {
-        ALL,
-        PLANS,
-        SEQUENCES,
-        TEMP
+    /** {@code DISCARD target}. */
+    record Discard(Target target, Position position) implements SessionStatement {
+        /** The state to discard. */
+        public enum Target {
+            ALL,
+            PLANS,
+            SEQUENCES,
+            TEMP
+        }
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -13,10 +12,5 @@ import org.tarndb.parser.ast.QualifiedName;
 public record SetConstraints(List<QualifiedName> names, boolean deferred, Position position) implements Statement {
     public SetConstraints {
         names = List.copyOf(names);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitSetConstraints(this);
     }
 }

@@ -1,15 +1,8 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 
 /** {@code SET DATABASE name value}, which sets a persistent database property. */
-public record SetDatabase(Identifier name, Expression value, Position position) implements Statement {
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitSetDatabase(this);
-    }
-}
+public record SetDatabase(Identifier name, Expression value, Position position) implements Statement {}

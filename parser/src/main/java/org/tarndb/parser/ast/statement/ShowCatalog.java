@@ -30,9 +30,4 @@ public record ShowCatalog(Kind kind, @Nullable QualifiedName name, List<Qualifie
     public ShowCatalog {
         tables = List.copyOf(tables);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitShowCatalog(this);
-    }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -9,10 +8,5 @@ public record ShowVariable(QualifiedName name, Position position) implements Sta
 
     public boolean isAll() {
         return name.toString().equals("all");
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitShowVariable(this);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.statement;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
@@ -10,10 +9,5 @@ public record Truncate(List<QualifiedName> tables, boolean restartIdentity, Drop
         implements Statement {
     public Truncate {
         tables = List.copyOf(tables);
-    }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitTruncate(this);
     }
 }

@@ -24,9 +24,4 @@ public record Update(
         from = List.copyOf(from);
         returning = List.copyOf(returning);
     }
-
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitUpdate(this);
-    }
 }

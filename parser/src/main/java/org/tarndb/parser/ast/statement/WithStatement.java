@@ -1,13 +1,7 @@
 package org.tarndb.parser.ast.statement;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 
 /** An INSERT, UPDATE, DELETE or MERGE that starts with a WITH clause. */
-public record WithStatement(With with, Statement body, Position position) implements Statement {
-    @Override
-    public <R extends @Nullable Object> R accept(StatementVisitor<R> visitor) {
-        return visitor.visitWithStatement(this);
-    }
-}
+public record WithStatement(With with, Statement body, Position position) implements Statement {}

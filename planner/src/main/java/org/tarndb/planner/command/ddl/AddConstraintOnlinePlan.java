@@ -59,11 +59,6 @@ final class AddConstraintOnlinePlan implements CommandPlan {
     }
 
     @Override
-    public String command() {
-        return "ALTER TABLE";
-    }
-
-    @Override
     public @Nullable Rows run(SessionControl session) {
         OnlineBuilds.requireNoTransaction(session, "ALTER TABLE ... ADD CONSTRAINT ... ONLINE");
         if (node.ifExists() && DdlContext.names(session).find(node.table()) == null) {

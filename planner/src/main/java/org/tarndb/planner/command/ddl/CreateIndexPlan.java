@@ -32,7 +32,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
  * <p>Without ONLINE, the index is built inside the session's transaction and blocks writes to the table. With ONLINE,
  * it is built in the background, and the statement waits for the build unless NOWAIT is specified.
  */
-final class CreateIndexPlan implements CommandPlan {
+public final class CreateIndexPlan implements CommandPlan {
     private final CreateIndex node;
 
     private final BuildSettings settings;
@@ -44,13 +44,8 @@ final class CreateIndexPlan implements CommandPlan {
     }
 
     /** Creates the plan and validates the build options. */
-    static CreateIndexPlan of(CreateIndex node) {
+    public static CreateIndexPlan of(CreateIndex node) {
         return new CreateIndexPlan(node, IndexOptions.ofNewIndex(node.options(), node.online()));
-    }
-
-    @Override
-    public String command() {
-        return "CREATE INDEX";
     }
 
     @Override

@@ -54,11 +54,6 @@ public final class CreateTableAsPlan implements CommandPlan {
     }
 
     @Override
-    public String command() {
-        return "CREATE TABLE";
-    }
-
-    @Override
     public @Nullable Rows run(SessionControl session) {
         return execute(session).rows();
     }

@@ -46,11 +46,6 @@ import org.tarndb.txn.view.ReadView;
 public record CreateViewPlan(CreateView node, BiFunction<ReadView, StatementContext, QueryPlanner> planners)
         implements CommandPlan {
     @Override
-    public String command() {
-        return "CREATE VIEW";
-    }
-
-    @Override
     public @Nullable Rows run(SessionControl session) {
         DdlContext.run(session, this::create);
         return null;

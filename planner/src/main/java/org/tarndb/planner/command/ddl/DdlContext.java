@@ -33,7 +33,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
 
 /** One attempt to run a DDL statement inside a transaction. */
-record DdlContext(SessionControl session, StatementScope scope) {
+public record DdlContext(SessionControl session, StatementScope scope) {
     /** Runs {@code body} in the session's transaction, and again if a concurrent change restarts the statement. */
     static void run(SessionControl session, Consumer<DdlContext> body) {
         session.write(scope -> body.accept(new DdlContext(session, scope)));

@@ -5,34 +5,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterIndexBuild;
 import org.tarndb.parser.ast.statement.AlterIndexOptions;
-import org.tarndb.parser.ast.statement.AlterOwner;
-import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
-import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.Analyze;
-import org.tarndb.parser.ast.statement.ChangePrivileges;
-import org.tarndb.parser.ast.statement.Comment;
-import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
-import org.tarndb.parser.ast.statement.CreateIndex;
-import org.tarndb.parser.ast.statement.CreateSchema;
-import org.tarndb.parser.ast.statement.CreateSequence;
-import org.tarndb.parser.ast.statement.CreateTable;
-import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.Drop;
-import org.tarndb.parser.ast.statement.DropOwned;
-import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.parser.ast.statement.ReassignOwned;
-import org.tarndb.parser.ast.statement.Reindex;
-import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.SetDatabase;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -59,101 +40,21 @@ public final class DdlPlanner {
 
     private DdlPlanner() {}
 
-    /** Plans a DDL statement that contains no query. Returns null for any other statement. */
-    public static @Nullable CommandPlan plan(Statement statement) {
-        if (statement instanceof CreateTable node) {
-            return command("CREATE TABLE", ddl -> TableCommands.create(ddl, node));
-        }
-        if (statement instanceof AlterTable node) {
-            return alterTable(node);
-        }
-        if (statement instanceof Truncate node) {
-            return command("TRUNCATE TABLE", ddl -> TableCommands.truncate(ddl, node));
-        }
-        if (statement instanceof CreateSequence node) {
-            return command("CREATE SEQUENCE", ddl -> SequenceCommands.create(ddl, node));
-        }
-        if (statement instanceof CreateEnum node) {
-            return command("CREATE TYPE", ddl -> EnumCommands.create(ddl, node));
-        }
-        if (statement instanceof AddEnumValue node) {
-            return command("ALTER TYPE", ddl -> EnumCommands.addValue(ddl, node));
-        }
-        if (statement instanceof AlterSequence node) {
-            return command("ALTER SEQUENCE", ddl -> SequenceCommands.alter(ddl, node));
-        }
-        if (statement instanceof CreateSchema node) {
-            return command("CREATE SCHEMA", ddl -> ObjectCommands.createSchema(ddl, node));
-        }
-        if (statement instanceof Drop node) {
-            return drop(node);
-        }
-        if (statement instanceof Rename node) {
-            return command("ALTER " + node.type(), ddl -> ObjectCommands.rename(ddl, node));
-        }
-        if (statement instanceof Comment node) {
-            return command("COMMENT", ddl -> ObjectCommands.comment(ddl, node));
-        }
-        if (statement instanceof CreateExtension node) {
-            return createExtension(node);
-        }
-        if (statement instanceof Analyze node) {
-            return analyze(node);
-        }
-        return statement instanceof SetDatabase node ? setDatabase(node) : planIndexCommand(statement);
+    /** Returns a plan that runs {@code body} as a writing statement. */
+    public static CommandPlan command(Consumer<DdlContext> body) {
+        return Command.of(session -> DdlContext.run(session, body));
     }
 
-    private static @Nullable CommandPlan planIndexCommand(Statement statement) {
-        if (statement instanceof CreateIndex node) {
-            return CreateIndexPlan.of(node);
-        }
-        if (statement instanceof AlterIndexBuild node) {
-            return alterIndexBuild(node);
-        }
-        if (statement instanceof AlterIndexOptions node) {
-            return alterIndexOptions(node);
-        }
-        return statement instanceof Reindex node ? ReindexPlan.of(node) : planAccessCommand(statement);
-    }
-
-    private static @Nullable CommandPlan planAccessCommand(Statement statement) {
-        if (statement instanceof CreateUser node) {
-            return command("CREATE ROLE", ddl -> UserCommands.create(ddl, node));
-        }
-        if (statement instanceof AlterUser node) {
-            return command("ALTER ROLE", ddl -> UserCommands.alter(ddl, node));
-        }
-        if (statement instanceof DropUser node) {
-            return command("DROP ROLE", ddl -> UserCommands.drop(ddl, node));
-        }
-        if (statement instanceof AlterOwner node) {
-            return command("ALTER " + node.type(), ddl -> OwnerCommands.alter(ddl, node));
-        }
-        if (statement instanceof ReassignOwned node) {
-            return command("REASSIGN OWNED", ddl -> OwnerCommands.reassign(ddl, node));
-        }
-        if (statement instanceof DropOwned node) {
-            return command("DROP OWNED", ddl -> OwnerCommands.drop(ddl, node));
-        }
-        return statement instanceof ChangePrivileges node
-                ? command(node.revoke() ? "REVOKE" : "GRANT", ddl -> new GrantExecutor(ddl, node).run())
-                : null;
-    }
-
-    static CommandPlan command(String name, Consumer<DdlContext> body) {
-        return Command.of(name, session -> DdlContext.run(session, body));
-    }
-
-    private static CommandPlan createExtension(CreateExtension node) {
+    public static CommandPlan createExtension(CreateExtension node) {
         if (!IGNORED_EXTENSIONS.contains(node.name().text())) {
             throw StatementErrors.unsupported("extension \"" + node.name() + "\"", node.name());
         }
-        return Command.of("CREATE EXTENSION", session -> {});
+        return Command.of(session -> {});
     }
 
     /** Plans VACUUM, which compacts the user's tables, or ANALYZE, which only validates names. */
-    private static CommandPlan analyze(Analyze node) {
-        return Command.of(node.vacuum() ? "VACUUM" : "ANALYZE", session -> {
+    public static CommandPlan analyze(Analyze node) {
+        return Command.of(session -> {
             Set<Long> ids = new HashSet<>();
             for (Analyze.Target target : node.targets()) {
                 SchemaObject table = DdlContext.names(session).requireRelation(target.table());
@@ -173,8 +74,8 @@ public final class DdlPlanner {
     }
 
     /** Sets a persistent database property as part of the transaction. */
-    private static CommandPlan setDatabase(SetDatabase node) {
-        return command("SET DATABASE", ddl -> {
+    public static CommandPlan setDatabase(SetDatabase node) {
+        return command(ddl -> {
             DatabaseProperty property = DatabaseProperty.forName(node.name().text());
             String value = SettingValues.of(node.name().text(), node.value());
             if (value != null && property == DatabaseProperty.ARCHIVE) {
@@ -190,8 +91,8 @@ public final class DdlPlanner {
     }
 
     /** Dropping a single index cancels its build at once. Otherwise, a running build is canceled at commit. */
-    private static CommandPlan drop(Drop node) {
-        return Command.of("DROP " + node.type(), session -> {
+    public static CommandPlan drop(Drop node) {
+        return Command.of(session -> {
             IndexBuild build = node.type() == ObjectType.INDEX && node.names().size() == 1
                     ? session.database()
                             .builds()
@@ -210,8 +111,8 @@ public final class DdlPlanner {
     }
 
     /** Pauses, resumes or cancels a running build. */
-    private static CommandPlan alterIndexBuild(AlterIndexBuild node) {
-        return Command.of("ALTER INDEX", session -> {
+    public static CommandPlan alterIndexBuild(AlterIndexBuild node) {
+        return Command.of(session -> {
             session.requireWritable("ALTER INDEX ... BUILD");
             IndexBuild build = OnlineBuilds.require(session, node.name());
             switch (node.action()) {
@@ -223,15 +124,15 @@ public final class DdlPlanner {
     }
 
     /** Changes the settings of a running build. */
-    private static CommandPlan alterIndexOptions(AlterIndexOptions node) {
-        return Command.of("ALTER INDEX", session -> {
+    public static CommandPlan alterIndexOptions(AlterIndexOptions node) {
+        return Command.of(session -> {
             session.requireWritable("ALTER INDEX");
             UnaryOperator<BuildSettings> change = IndexOptions.parseChanges(node.options());
             OnlineBuilds.require(session, node.name()).alter(change, session.cancellation());
         });
     }
 
-    private static CommandPlan alterTable(AlterTable node) {
+    public static CommandPlan alterTable(AlterTable node) {
         for (AlterTableAction action : node.actions()) {
             if (action instanceof AlterTableAction.AddConstraint add && add.online() != null) {
                 if (node.actions().size() > 1) {
@@ -240,7 +141,7 @@ public final class DdlPlanner {
                 return AddConstraintOnlinePlan.of(node, add, add.online());
             }
         }
-        return Command.of("ALTER " + node.type(), session -> {
+        return Command.of(session -> {
             IndexBuild build = droppedConstraintBuild(node, session);
             if (build == null || !cancel(build, "DROP CONSTRAINT", session)) {
                 DdlContext.run(session, ddl -> AlterTableExecutor.execute(ddl, node));

@@ -34,7 +34,7 @@ import org.tarndb.txn.view.ReadView;
 public final class EnumCommands {
     private EnumCommands() {}
 
-    static void create(DdlContext ddl, CreateEnum node) {
+    public static void create(DdlContext ddl, CreateEnum node) {
         ObjectName name = ddl.nameForCreate(node.name(), false);
         if (!ddl.reserve(name, true)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
@@ -43,7 +43,7 @@ public final class EnumCommands {
                 .createObject(id -> new TypeDef(EnumDef.of(id, name.schema(), name.name(), node.labels()))));
     }
 
-    static void addValue(DdlContext ddl, AddEnumValue node) {
+    public static void addValue(DdlContext ddl, AddEnumValue node) {
         EnumDef type = lock(ddl, node.name()).definition();
         if (node.ifNotExists() && type.labels().contains(node.label())) {
             return;
@@ -56,12 +56,10 @@ public final class EnumCommands {
     /** Plans RENAME VALUE. {@code planners} creates query planners for the catalog at execution time. */
     public static CommandPlan planRename(
             RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
-        return DdlPlanner.command(
-                "ALTER TYPE",
-                ddl -> renameValue(
-                        ddl,
-                        node,
-                        () -> planners.apply(ddl.scope().view(), ddl.session().context())));
+        return DdlPlanner.command(ddl -> renameValue(
+                ddl,
+                node,
+                () -> planners.apply(ddl.scope().view(), ddl.session().context())));
     }
 
     /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */

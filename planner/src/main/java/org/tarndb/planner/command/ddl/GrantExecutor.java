@@ -25,8 +25,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** Executor of GRANT and REVOKE. */
-record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
-    void run() {
+public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
+    public void run() {
         List<ObjectAddress> objects =
                 node.names().stream().flatMap(this::objects).toList();
         List<Long> grantees = node.grantees().stream().map(this::grantee).toList();

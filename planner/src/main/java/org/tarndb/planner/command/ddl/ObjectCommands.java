@@ -32,10 +32,10 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
 
 /** DROP, RENAME and COMMENT for every kind of object, and CREATE SCHEMA. */
-final class ObjectCommands {
+public final class ObjectCommands {
     private ObjectCommands() {}
 
-    static void createSchema(DdlContext ddl, CreateSchema node) {
+    public static void createSchema(DdlContext ddl, CreateSchema node) {
         long owner = node.owner() == null ? ddl.session().authorizer().userId() : UserCommands.actAs(ddl, node.owner());
         if (createSchema(ddl, node.name().text(), node.ifNotExists())) {
             ddl.schema().access().setOwner(ObjectAddress.schema(node.name().text()), owner);
@@ -129,7 +129,7 @@ final class ObjectCommands {
                 : null;
     }
 
-    static void rename(DdlContext ddl, Rename node) {
+    public static void rename(DdlContext ddl, Rename node) {
         NameResolver names = ddl.names();
         // ALTER TABLE can also rename an index.
         boolean isIndex = node.type() == ObjectType.TABLE
@@ -212,7 +212,7 @@ final class ObjectCommands {
         }
     }
 
-    static void comment(DdlContext ddl, Comment node) {
+    public static void comment(DdlContext ddl, Comment node) {
         ddl.schema().setComment(address(ddl, node), "".equals(node.text()) ? null : node.text());
     }
 

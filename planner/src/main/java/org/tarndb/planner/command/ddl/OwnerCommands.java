@@ -16,10 +16,10 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** ALTER ... OWNER TO, REASSIGN OWNED and DROP OWNED. */
-final class OwnerCommands {
+public final class OwnerCommands {
     private OwnerCommands() {}
 
-    static void alter(DdlContext ddl, AlterOwner node) {
+    public static void alter(DdlContext ddl, AlterOwner node) {
         long owner = UserCommands.actAs(ddl, node.owner());
         switch (node.type()) {
             case SCHEMA -> {
@@ -59,14 +59,14 @@ final class OwnerCommands {
         });
     }
 
-    static void reassign(DdlContext ddl, ReassignOwned node) {
+    public static void reassign(DdlContext ddl, ReassignOwned node) {
         long owner = UserCommands.resolve(ddl, node.owner());
         for (ObjectAddress address : lockOwnedBy(ddl, resolve(ddl, node.users()))) {
             setOwner(ddl, address, owner);
         }
     }
 
-    static void drop(DdlContext ddl, DropOwned node) {
+    public static void drop(DdlContext ddl, DropOwned node) {
         List<Long> users = resolve(ddl, node.users());
         List<ObjectAddress> owned = lockOwnedBy(ddl, users);
         boolean cascade = node.behavior() == DropBehavior.CASCADE;

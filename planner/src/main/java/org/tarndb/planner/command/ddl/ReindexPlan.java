@@ -23,7 +23,7 @@ import org.tarndb.txn.indexbuild.IndexBuild;
  * <p>Without ONLINE, the rebuild runs inside the session's transaction and blocks writes to the table. With ONLINE, the
  * replacements are built concurrently in the background while the old indexes remain in use.
  */
-final class ReindexPlan implements CommandPlan {
+public final class ReindexPlan implements CommandPlan {
     /** The indexes to rebuild and their table. */
     private record Target(TableDef table, List<IndexDef> indexes) {}
 
@@ -38,16 +38,11 @@ final class ReindexPlan implements CommandPlan {
     }
 
     /** Creates the plan and validates the build options. */
-    static ReindexPlan of(Reindex node) {
+    public static ReindexPlan of(Reindex node) {
         OnlineClause online = node.online();
         BuildSettings settings =
                 online == null ? BuildSettings.DEFAULT : IndexOptions.ofNewIndex(online.options(), true);
         return new ReindexPlan(node, settings);
-    }
-
-    @Override
-    public String command() {
-        return "REINDEX";
     }
 
     @Override

@@ -31,7 +31,7 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.lock.LockMode;
 
 /** CREATE SEQUENCE and ALTER SEQUENCE, and the same operations on behalf of identity and serial columns. */
-final class SequenceCommands {
+public final class SequenceCommands {
     private final DdlContext ddl;
     private final Map<Kind, SequenceOption> options = new EnumMap<>(Kind.class);
 
@@ -40,7 +40,7 @@ final class SequenceCommands {
         options.forEach(option -> this.options.put(option.kind(), option));
     }
 
-    static void create(DdlContext ddl, CreateSequence node) {
+    public static void create(DdlContext ddl, CreateSequence node) {
         ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
         if (ddl.reserve(name, node.ifNotExists())) {
             ddl.own(new SequenceCommands(ddl, node.options())
@@ -49,7 +49,7 @@ final class SequenceCommands {
         }
     }
 
-    static void alter(DdlContext ddl, AlterSequence node) {
+    public static void alter(DdlContext ddl, AlterSequence node) {
         if (ddl.lock(node.name(), ObjectType.SEQUENCE, node.ifExists()) instanceof SequenceDef sequence) {
             new SequenceCommands(ddl, node.options())
                     .reject(Kind.SEQUENCE_NAME)

@@ -46,7 +46,7 @@ public final class TableCommands {
 
     private TableCommands() {}
 
-    static void create(DdlContext ddl, CreateTable node) {
+    public static void create(DdlContext ddl, CreateTable node) {
         ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
         if (!ddl.reserve(name, node.ifNotExists())) {
             return;
@@ -227,7 +227,7 @@ public final class TableCommands {
         return options;
     }
 
-    static void truncate(DdlContext ddl, Truncate node) {
+    public static void truncate(DdlContext ddl, Truncate node) {
         List<TableDef> tables = new ArrayList<>(
                 node.tables().stream().map(ddl.names()::requireTable).distinct().toList());
         for (int i = 0; node.behavior() == DropBehavior.CASCADE && i < tables.size(); i++) {

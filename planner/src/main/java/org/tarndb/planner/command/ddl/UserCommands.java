@@ -16,7 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** CREATE USER, ALTER USER and DROP USER. */
-final class UserCommands {
+public final class UserCommands {
     private static final int MAX_PASSWORD_LENGTH = 1024;
 
     private UserCommands() {}
@@ -44,13 +44,13 @@ final class UserCommands {
         return id;
     }
 
-    static void create(DdlContext ddl, CreateUser node) {
+    public static void create(DdlContext ddl, CreateUser node) {
         ddl.schema()
                 .access()
                 .createUser(id -> apply(ddl, new UserDef(id, "", false, false, null), node.name(), node.options()));
     }
 
-    static void alter(DdlContext ddl, AlterUser node) {
+    public static void alter(DdlContext ddl, AlterUser node) {
         long id = actAs(ddl, node.name());
         UserOptions options = node.options();
         if (node.newName() != null || options.superuser() != null || options.login() != null) {
@@ -98,7 +98,7 @@ final class UserCommands {
                         .toString();
     }
 
-    static void drop(DdlContext ddl, DropUser node) {
+    public static void drop(DdlContext ddl, DropUser node) {
         for (Identifier name : node.names()) {
             if (!node.ifExists() || ddl.catalog().access().user(name.text()) != null) {
                 long id = resolve(ddl, name);

@@ -31,7 +31,7 @@ import org.tarndb.txn.snapshot.Snapshots;
  * The plan for ALTER PUBLICATION, which pauses or resumes a publication or changes its schedule, retention or file
  * layout.
  */
-record AlterPublicationPlan(
+public record AlterPublicationPlan(
         String name, AlterPublication.Action action, List<Setting> settings, List<LayoutChange> layout)
         implements CommandPlan {
     /** A schedule or retention setting. A null value restores the default. */
@@ -43,7 +43,7 @@ record AlterPublicationPlan(
         RETAIN_AGE
     }
 
-    static AlterPublicationPlan of(AlterPublication node) {
+    public static AlterPublicationPlan of(AlterPublication node) {
         SnapshotLocationParser.rejectDuplicateOptions(node.options());
         return new AlterPublicationPlan(
                 node.name().text(),
@@ -91,11 +91,6 @@ record AlterPublicationPlan(
         List<@Nullable CommandArgument> values = new ArrayList<>();
         settings.forEach(setting -> values.add(setting.value()));
         return CommandArgument.parameterTypes(values.toArray(new @Nullable CommandArgument[0]));
-    }
-
-    @Override
-    public String command() {
-        return "ALTER PUBLICATION";
     }
 
     @Override

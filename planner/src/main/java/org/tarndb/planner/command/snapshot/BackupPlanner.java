@@ -86,7 +86,7 @@ public final class BackupPlanner {
     private static CommandPlan backup(BackupLocation location, @Nullable Retention retain) {
         CommandArgument versions = retain == null ? null : ScheduleArguments.versions(retain.versions());
         CommandArgument age = retain == null ? null : ScheduleArguments.age(retain.age());
-        return new Command("BACKUP", BACKUP_COLUMNS, CommandArgument.parameterTypes(versions, age), session -> {
+        return Command.withResult(BACKUP_COLUMNS, CommandArgument.parameterTypes(versions, age), session -> {
             RetentionPolicy retention = retain == null
                     ? null
                     : ScheduleArguments.retentionPolicy(
@@ -98,8 +98,7 @@ public final class BackupPlanner {
     }
 
     private static CommandPlan show(BackupLocation location) {
-        return Command.withResult(
-                "SHOW BACKUPS",
+        return Command.reading(
                 BACKUP_COLUMNS,
                 session -> rowsOf(session.database()
                         .backups()
@@ -122,7 +121,7 @@ public final class BackupPlanner {
     }
 
     private static CommandPlan check(BackupLocation location) {
-        return Command.withResult("CHECK BACKUPS", CHECK_COLUMNS, session -> {
+        return Command.withResult(CHECK_COLUMNS, session -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (CheckResult result : session.database()
                     .backups()
@@ -134,7 +133,7 @@ public final class BackupPlanner {
     }
 
     private static CommandPlan restore(BackupLocation location, String directory, Map<String, String> options) {
-        return Command.withResult("RESTORE", RESTORE_COLUMNS, session -> {
+        return Command.withResult(RESTORE_COLUMNS, session -> {
             ZoneId zone = session.context().session().zone();
             RecoveryTarget target = new RecoveryTarget(
                     parse(options.get("backup"), SqlType.BIGINT, zone),

@@ -14,7 +14,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.DefaultValue;
-import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateTag;
 import org.tarndb.parser.ast.statement.DropPublication;
@@ -24,7 +23,6 @@ import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -81,48 +79,13 @@ public final class SnapshotCommandPlanner {
 
     private SnapshotCommandPlanner() {}
 
-    /**
-     * Plans a snapshot or publication statement without contacting any store.
-     *
-     * @return the plan, or null for any other kind of statement
-     * @throws TarnException if a location, option or argument is invalid
-     */
-    public static @Nullable CommandPlan plan(Statement statement) {
-        if (statement instanceof PublishTables node) {
-            return publish(node);
-        }
-        if (statement instanceof ShowSnapshots node) {
-            return showSnapshots(node);
-        }
-        if (statement instanceof CreateTag node) {
-            return createTag(node);
-        }
-        if (statement instanceof DropTag node) {
-            return dropTag(node);
-        }
-        if (statement instanceof ExpireSnapshots node) {
-            return expireSnapshots(node);
-        }
-
-        if (statement instanceof CreatePublication node) {
-            return createPublication(node);
-        }
-        if (statement instanceof AlterPublication node) {
-            return AlterPublicationPlan.of(node);
-        }
-        if (statement instanceof DropPublication node) {
-            return dropPublication(node);
-        }
-        return null;
-    }
-
     /** Publishes the latest confirmed version of the tables and returns one row per table. */
-    private static CommandPlan publish(PublishTables node) {
+    public static CommandPlan publish(PublishTables node) {
         SnapshotLocation parsed = SnapshotLocationParser.of(node.location(), node.options());
         Map<String, String> options = new TreeMap<>(parsed.options());
         boolean takeover = isTakeover(options.remove(TAKEOVER));
         SnapshotLocation location = new SnapshotLocation(parsed.uri(), options);
-        return Command.withResult("PUBLISH TABLE", PUBLISH_COLUMNS, session -> {
+        return Command.withResult(PUBLISH_COLUMNS, session -> {
             session.requireWritable("PUBLISH TABLE");
             requireNoChanges(session);
             List<@Nullable Object[]> rows = new ArrayList<>();
@@ -189,9 +152,9 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Returns one row per published version, oldest first. */
-    private static CommandPlan showSnapshots(ShowSnapshots node) {
+    public static CommandPlan showSnapshots(ShowSnapshots node) {
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
-        return Command.withResult("SHOW SNAPSHOTS", SHOW_SNAPSHOTS_COLUMNS, session -> {
+        return Command.reading(SHOW_SNAPSHOTS_COLUMNS, session -> {
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (SnapshotInfo info : Snapshots.provider().list(session.context().snapshotCall(), location)) {
                 rows.add(snapshotRow(info));
@@ -214,10 +177,10 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Tags a published version, by default the latest. */
-    private static CommandPlan createTag(CreateTag node) {
+    public static CommandPlan createTag(CreateTag node) {
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         CommandArgument version = node.version() == null ? null : CommandArgument.number("tag version", node.version());
-        return Command.of("CREATE TAG", CommandArgument.parameterTypes(version), session -> {
+        return Command.of(CommandArgument.parameterTypes(version), session -> {
             session.requireWritable("CREATE TAG");
             VersionSelector selector = version == null
                     ? new VersionSelector.Latest()
@@ -229,9 +192,9 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Drops a tag. IF EXISTS covers only the tag; the published table must exist. */
-    private static CommandPlan dropTag(DropTag node) {
+    public static CommandPlan dropTag(DropTag node) {
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
-        return Command.of("DROP TAG", session -> {
+        return Command.of(session -> {
             session.requireWritable("DROP TAG");
             Snapshots.provider()
                     .untag(
@@ -243,7 +206,7 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Deletes versions outside the retention policy and old orphan files. Returns one summary row. */
-    private static CommandPlan expireSnapshots(ExpireSnapshots node) {
+    public static CommandPlan expireSnapshots(ExpireSnapshots node) {
         SnapshotLocationParser.rejectDuplicateOptions(node.options());
         List<Option> locationOptions = new ArrayList<>(node.options());
         locationOptions.removeIf(SnapshotCommandPlanner::isOrphanAge);
@@ -252,11 +215,8 @@ public final class SnapshotCommandPlanner {
         CommandArgument versions = ScheduleArguments.versions(retain.versions());
         CommandArgument age = ScheduleArguments.age(retain.age());
         CommandArgument orphansOlderThan = orphanAge(node.options());
-        return new Command(
-                "EXPIRE SNAPSHOTS",
-                EXPIRE_SNAPSHOTS_COLUMNS,
-                CommandArgument.parameterTypes(versions, age, orphansOlderThan),
-                session -> {
+        return Command.withResult(
+                EXPIRE_SNAPSHOTS_COLUMNS, CommandArgument.parameterTypes(versions, age, orphansOlderThan), session -> {
                     session.requireWritable("EXPIRE SNAPSHOTS");
                     Parameters parameters = session.context().parameters();
                     ExpiredSnapshots expired = Snapshots.provider()
@@ -289,7 +249,7 @@ public final class SnapshotCommandPlanner {
     }
 
     /** Creates a publication. Publishing starts when the transaction commits. */
-    private static CommandPlan createPublication(CreatePublication node) {
+    public static CommandPlan createPublication(CreatePublication node) {
         String name = node.name().text();
         SnapshotLocation location = SnapshotLocationParser.of(node.location(), node.options());
         if (location.options().containsKey(TAKEOVER)) {
@@ -302,7 +262,7 @@ public final class SnapshotCommandPlanner {
         Retention retain = node.retain();
         CommandArgument versions = retain == null ? null : ScheduleArguments.versions(retain.versions());
         CommandArgument age = retain == null ? null : ScheduleArguments.age(retain.age());
-        return Command.of("CREATE PUBLICATION", CommandArgument.parameterTypes(every, versions, age), session -> {
+        return Command.of(CommandArgument.parameterTypes(every, versions, age), session -> {
             // Load the provider now, so that a missing module fails the statement, not the background task.
             SnapshotProvider provider = Snapshots.provider();
             Parameters parameters = session.context().parameters();
@@ -341,9 +301,9 @@ public final class SnapshotCommandPlanner {
      * <p>The manifest store cannot take part in the transaction, so its entries are deleted after the commit. Unless FORCE
      * is specified, the store must first complete its pending work, which also shows that it is reachable.
      */
-    private static CommandPlan dropPublication(DropPublication node) {
+    public static CommandPlan dropPublication(DropPublication node) {
         String name = node.name().text();
-        return Command.of("DROP PUBLICATION", session -> {
+        return Command.of(session -> {
             session.requireWritable("DROP PUBLICATION");
             Catalog catalog = session.view().catalog();
             PublicationDef publication = catalog.publications().get(name);

@@ -8,7 +8,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.type.SqlType;
 
 /** A command plan whose behavior is a lambda. The lambda must not capture session state, because plans are shared. */
-public record Command(String command, List<ResultColumn> columns, List<SqlType> parameterTypes, Body body)
+public record Command(List<ResultColumn> columns, List<SqlType> parameterTypes, boolean hasEffects, Body body)
         implements CommandPlan {
     /** The implementation of {@link CommandPlan#run}. */
     @FunctionalInterface
@@ -18,21 +18,31 @@ public record Command(String command, List<ResultColumn> columns, List<SqlType> 
     }
 
     /** Creates a command that has no parameters and returns no rows. */
-    public static Command of(String name, Consumer<SessionControl> action) {
-        return of(name, List.of(), action);
+    public static Command of(Consumer<SessionControl> action) {
+        return of(List.of(), action);
     }
 
     /** Creates a command that returns no rows. */
-    public static Command of(String name, List<SqlType> parameterTypes, Consumer<SessionControl> action) {
-        return new Command(name, List.of(), parameterTypes, session -> {
+    public static Command of(List<SqlType> parameterTypes, Consumer<SessionControl> action) {
+        return withResult(List.of(), parameterTypes, session -> {
             action.accept(session);
             return null;
         });
     }
 
     /** Creates a command that has no parameters and returns rows. */
-    public static Command withResult(String name, List<ResultColumn> columns, Body body) {
-        return new Command(name, columns, List.of(), body);
+    public static Command withResult(List<ResultColumn> columns, Body body) {
+        return withResult(columns, List.of(), body);
+    }
+
+    /** Creates a command that returns rows. */
+    public static Command withResult(List<ResultColumn> columns, List<SqlType> parameterTypes, Body body) {
+        return new Command(columns, parameterTypes, true, body);
+    }
+
+    /** Creates a command that has no parameters, returns rows and changes nothing. */
+    public static Command reading(List<ResultColumn> columns, Body body) {
+        return new Command(columns, List.of(), false, body);
     }
 
     @Override

@@ -14,12 +14,10 @@ public non-sealed interface CommandPlan extends StatementPlan {
     @Nullable
     Rows run(SessionControl session);
 
-    /** Returns the command name, such as {@code CREATE TABLE}. */
-    String command();
-
+    /** Returns no lines. EXPLAIN then shows the name of the command. */
     @Override
     default List<String> explain(Explainer explainer) {
-        return List.of(command());
+        return List.of();
     }
 
     /** Executes the command like {@link #run}, and also returns its update count. */

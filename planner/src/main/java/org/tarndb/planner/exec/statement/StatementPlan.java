@@ -28,6 +28,11 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
         return true;
     }
 
+    /** Returns whether the statement may change or lock anything. */
+    default boolean hasEffects() {
+        return !(this instanceof QueryPlan);
+    }
+
     /** Returns the operator tree, or null if the statement has none. */
     default @Nullable Plan operators() {
         return null;

@@ -9,13 +9,13 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.storage.catalog.SearchPath;
 
 /** Checks that, without eviction, the plan cache behaves like a map with put-if-absent semantics. */
 @Param(name = "text", gen = IntGen.class, conf = "0:2")
 public class PlanCacheLinearizabilityTest {
-    private static final Statement PARSED = new SqlParser().parse("SELECT 1");
+    private static final ParsedSql PARSED = new SqlParser().parse("SELECT 1", () -> {});
 
     private final PlanCache cache = new PlanCache(3);
     /** The parsed statements, indexed by SQL text and session. */

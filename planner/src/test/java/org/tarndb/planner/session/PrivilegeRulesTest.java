@@ -1,4 +1,4 @@
-package org.tarndb.planner.security;
+package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.reflect.Method;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -25,7 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.statement.StatementVisitor;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -44,7 +47,14 @@ class PrivilegeRulesTest {
             SET TRANSACTION READ WRITE
             SAVEPOINT p
             RELEASE p
+            PREPARE p AS SELECT 1
+            EXECUTE p
             DEALLOCATE ALL
+            DECLARE c CURSOR FOR SELECT 1
+            FETCH c
+            CLOSE c
+            DISCARD PLANS
+            UNLISTEN *
             SET CONSTRAINTS ALL DEFERRED
             ROLLBACK
             COMMIT
@@ -159,17 +169,33 @@ class PrivilegeRulesTest {
     }
 
     @Test
-    void everyStatementKindHasRuleAndExample() {
+    void everyStatementKindIsRegisteredAndHasExample() {
         Set<Class<?>> tested = (ALLOWED + DENIED)
                 .lines()
                 .map(new SqlParser()::parse)
-                .map(StatementRules::kindOf)
+                .map(Statement::getClass)
                 .collect(Collectors.toSet());
-        for (Method visit : StatementVisitor.class.getMethods()) {
-            Class<?> kind = visit.getParameterTypes()[0];
-            assertTrue(StatementRules.kinds().contains(kind), kind + " has no rule in StatementRules");
+        List<Class<?>> kinds = new ClassFileImporter()
+                .importPackages("org.tarndb.parser").stream()
+                        .filter(type -> type.isAssignableTo(Statement.class)
+                                && !type.isInterface()
+                                && !type.isAssignableTo(Query.class))
+                        .<Class<?>>map(JavaClass::reflect)
+                        .toList();
+        assertTrue(kinds.size() > 60);
+        for (Class<?> kind : kinds) {
+            assertTrue(StatementTable.kinds().contains(kind), kind + " is not registered in StatementTable");
             assertTrue(tested.contains(kind), kind + " has no example in this test");
         }
+    }
+
+    @Test
+    void deniesUnregisteredStatement() {
+        Statement unknown = () -> Position.NONE;
+        assertEquals(
+                ErrorCode.INSUFFICIENT_PRIVILEGE,
+                assertThrows(TarnException.class, () -> StatementTable.tag(unknown))
+                        .code());
     }
 
     @Test

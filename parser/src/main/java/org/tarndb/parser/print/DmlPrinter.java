@@ -1,0 +1,130 @@
+package org.tarndb.parser.print;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.Assignment;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Insert.ConflictClause;
+import org.tarndb.parser.ast.statement.Insert.Overriding;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.Merge.MergeAction;
+import org.tarndb.parser.ast.statement.Merge.MergeBranch;
+import org.tarndb.parser.ast.statement.Update;
+
+/** Printer for INSERT, UPDATE, DELETE and MERGE. */
+final class DmlPrinter {
+
+    private final SqlBuffer out;
+
+    DmlPrinter(SqlBuffer out) {
+        this.out = out;
+    }
+
+    SqlBuffer print(DmlStatement statement) {
+        if (statement instanceof Insert node) {
+            return insert(node);
+        }
+        if (statement instanceof Update node) {
+            return update(node);
+        }
+        return statement instanceof Delete node ? delete(node) : merge((Merge) statement);
+    }
+
+    private SqlBuffer insert(Insert node) {
+        out.add("INSERT INTO ").name(node.table());
+        alias(node.alias()).names(node.columns());
+        overriding(node.overriding());
+        if (node.source() == null) {
+            out.add(" DEFAULT VALUES");
+        } else {
+            out.add(" ").query(node.source());
+        }
+        if (node.onConflict() != null) {
+            conflict(node.onConflict());
+        }
+        return returning(node.returning());
+    }
+
+    private SqlBuffer update(Update node) {
+        out.add("UPDATE ").name(node.table());
+        alias(node.alias())
+                .add(" SET ")
+                .list(node.assignments(), this::assignment)
+                .clause(" FROM ", node.from(), out::table)
+                .clause(" WHERE ", node.where());
+        return returning(node.returning());
+    }
+
+    private SqlBuffer delete(Delete node) {
+        out.add("DELETE FROM ").name(node.table());
+        alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
+        return returning(node.returning());
+    }
+
+    private SqlBuffer merge(Merge node) {
+        out.add("MERGE INTO ").name(node.table());
+        alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
+        node.branches().forEach(this::mergeBranch);
+        return returning(node.returning());
+    }
+
+    private SqlBuffer alias(@Nullable Identifier alias) {
+        return alias == null ? out : out.add(" AS ").name(alias);
+    }
+
+    private void overriding(Overriding overriding) {
+        out.addIf(overriding != Overriding.UNSPECIFIED, " OVERRIDING " + overriding + " VALUE");
+    }
+
+    private void conflict(ConflictClause clause) {
+        out.add(" ON CONFLICT")
+                .clause(" (", clause.keys(), out::expression)
+                .addIf(!clause.keys().isEmpty(), ")")
+                .clause(" WHERE ", clause.predicate());
+        if (clause.constraint() != null) {
+            out.add(" ON CONSTRAINT ").name(clause.constraint());
+        }
+        if (clause.updates().isEmpty()) {
+            out.add(" DO NOTHING");
+        } else {
+            out.add(" DO UPDATE SET ").list(clause.updates(), this::assignment).clause(" WHERE ", clause.where());
+        }
+    }
+
+    private void assignment(Assignment assignment) {
+        if (assignment.columns().size() == 1) {
+            out.name(assignment.columns().get(0));
+        } else {
+            out.add("(").list(assignment.columns(), out::name).add(")");
+        }
+        out.add(" = ").expression(assignment.value());
+    }
+
+    private SqlBuffer returning(List<SelectItem> items) {
+        return out.clause(" RETURNING ", items, out::selectItem);
+    }
+
+    private void mergeBranch(MergeBranch branch) {
+        out.add(
+                switch (branch.match()) {
+                    case MATCHED -> " WHEN MATCHED";
+                    case NOT_MATCHED_BY_TARGET -> " WHEN NOT MATCHED";
+                    case NOT_MATCHED_BY_SOURCE -> " WHEN NOT MATCHED BY SOURCE";
+                });
+        out.clause(" AND ", branch.condition()).add(" THEN ");
+        if (branch.action() instanceof MergeAction.MergeUpdate update) {
+            out.add("UPDATE SET ").list(update.assignments(), this::assignment);
+        } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
+            out.add("INSERT").names(insert.columns());
+            overriding(insert.overriding());
+            out.clause(" VALUES (", insert.values(), out::expression)
+                    .add(insert.values().isEmpty() ? " DEFAULT VALUES" : ")");
+        } else {
+            out.add(branch.action() instanceof MergeAction.MergeDelete ? "DELETE" : "DO NOTHING");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package org.tarndb.planner.session;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.simple.PointQuery;
+import org.tarndb.planner.command.ExplainPlan;
+import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The inputs for planning one statement, and the planners of statements that contain another statement. Plans are
+ * shared between sessions, so they must not retain this object.
+ */
+record StatementPlanner(
+        DefaultSession session,
+        ParsedStatement parsed,
+        ReadView view,
+        StatementContext context,
+        PrivilegeCollector privileges) {
+    StatementPlan plan(Statement statement) {
+        return StatementTable.plan(statement, this);
+    }
+
+    QueryPlanner queries() {
+        return session.engine().planners().create(parsed.path(), view, parsed.parameterTypes(), context, privileges);
+    }
+
+    /** Returns a source of query planners for the catalog that is current when the statement runs. */
+    BiFunction<ReadView, StatementContext, QueryPlanner> queriesAtExecution() {
+        QueryPlanners planners = session.engine().planners();
+        SearchPath path = parsed.path();
+        return (current, running) -> planners.create(path, current, List.of(), running, new PrivilegeCollector());
+    }
+
+    SessionCommands sessionCommands() {
+        return new SessionCommands(session, parsed.parameterTypes(), context.cancellation());
+    }
+
+    StatementPlan explain(Explain node) {
+        Statement statement = node.statement();
+        if (statement instanceof SessionStatement) {
+            throw StatementErrors.unsupported("EXPLAIN of this statement", statement);
+        }
+        StatementPlan plan = plan(statement);
+        return new ExplainPlan(
+                node, plan instanceof PointQuery point ? point.fallback() : plan, StatementTable.name(statement));
+    }
+
+    StatementPlan createTableAs(CreateTableAs node) {
+        StatementPlan source = plan(node.query());
+        if (source instanceof LockingPlan) {
+            throw StatementErrors.unsupported("a locking clause in CREATE TABLE AS", node.query());
+        }
+        QueryPlanners planners = session.engine().planners();
+        SearchPath path = parsed.path();
+        List<@Nullable SqlType> types = parsed.parameterTypes();
+        return new CreateTableAsPlan(node, source.parameterTypes(), (current, running) -> {
+            PrivilegeCollector needed = new PrivilegeCollector();
+            StatementPlan plan =
+                    QueryPlanners.planQuery(node.query(), planners.create(path, current, types, running, needed));
+            needed.result().check(running.session().services().authorizer());
+            return (QueryPlan) plan;
+        });
+    }
+}

@@ -1,0 +1,435 @@
+package org.tarndb.planner.session;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.AddEnumValue;
+import org.tarndb.parser.ast.statement.AlterIndexBuild;
+import org.tarndb.parser.ast.statement.AlterIndexOptions;
+import org.tarndb.parser.ast.statement.AlterOwner;
+import org.tarndb.parser.ast.statement.AlterPublication;
+import org.tarndb.parser.ast.statement.AlterSequence;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterUser;
+import org.tarndb.parser.ast.statement.Analyze;
+import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.ChangePrivileges;
+import org.tarndb.parser.ast.statement.CheckTable;
+import org.tarndb.parser.ast.statement.Checkpoint;
+import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateEnum;
+import org.tarndb.parser.ast.statement.CreateExtension;
+import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.CreatePublication;
+import org.tarndb.parser.ast.statement.CreateSchema;
+import org.tarndb.parser.ast.statement.CreateSequence;
+import org.tarndb.parser.ast.statement.CreateTable;
+import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.CreateTag;
+import org.tarndb.parser.ast.statement.CreateUser;
+import org.tarndb.parser.ast.statement.CreateView;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DoBlock;
+import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.DropOwned;
+import org.tarndb.parser.ast.statement.DropPublication;
+import org.tarndb.parser.ast.statement.DropTag;
+import org.tarndb.parser.ast.statement.DropUser;
+import org.tarndb.parser.ast.statement.ExpireSnapshots;
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.LockTables;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.PublishTables;
+import org.tarndb.parser.ast.statement.ReassignOwned;
+import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReleaseSavepoint;
+import org.tarndb.parser.ast.statement.Rename;
+import org.tarndb.parser.ast.statement.RenameEnumValue;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.SessionStatement.Close;
+import org.tarndb.parser.ast.statement.SessionStatement.Deallocate;
+import org.tarndb.parser.ast.statement.SessionStatement.Declare;
+import org.tarndb.parser.ast.statement.SessionStatement.Discard;
+import org.tarndb.parser.ast.statement.SessionStatement.Execute;
+import org.tarndb.parser.ast.statement.SessionStatement.Fetch;
+import org.tarndb.parser.ast.statement.SessionStatement.Prepare;
+import org.tarndb.parser.ast.statement.SessionStatement.Unlisten;
+import org.tarndb.parser.ast.statement.SetConstraints;
+import org.tarndb.parser.ast.statement.SetDatabase;
+import org.tarndb.parser.ast.statement.SetSchema;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowCatalog;
+import org.tarndb.parser.ast.statement.ShowSnapshots;
+import org.tarndb.parser.ast.statement.ShowVariable;
+import org.tarndb.parser.ast.statement.Shutdown;
+import org.tarndb.parser.ast.statement.StartTransaction;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Truncate;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.command.CommandPlanner;
+import org.tarndb.planner.command.DoBlockCompiler;
+import org.tarndb.planner.command.LockTablesPlan;
+import org.tarndb.planner.command.copy.CopyPlanner;
+import org.tarndb.planner.command.ddl.CreateIndexPlan;
+import org.tarndb.planner.command.ddl.CreateViewPlan;
+import org.tarndb.planner.command.ddl.DdlContext;
+import org.tarndb.planner.command.ddl.DdlPlanner;
+import org.tarndb.planner.command.ddl.EnumCommands;
+import org.tarndb.planner.command.ddl.GrantExecutor;
+import org.tarndb.planner.command.ddl.ObjectCommands;
+import org.tarndb.planner.command.ddl.OwnerCommands;
+import org.tarndb.planner.command.ddl.ReindexPlan;
+import org.tarndb.planner.command.ddl.SequenceCommands;
+import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.command.ddl.UserCommands;
+import org.tarndb.planner.command.show.ShowCatalogPlan;
+import org.tarndb.planner.command.snapshot.AlterPublicationPlan;
+import org.tarndb.planner.command.snapshot.BackupPlanner;
+import org.tarndb.planner.command.snapshot.SnapshotCommandPlanner;
+import org.tarndb.planner.exec.statement.Command;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.planner.security.StatementRules;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
+/**
+ * The command tag, authorization rule and planner of each kind of statement. No user may run a statement that is not
+ * registered here. Thread-safe.
+ */
+final class StatementTable {
+    /** A check that throws INSUFFICIENT_PRIVILEGE. The session skips it for administrators. */
+    private interface Rule<T> {
+        void check(StatementRules rules, T node);
+    }
+
+    private interface Planner<T> {
+        StatementPlan plan(StatementPlanner planner, T node);
+    }
+
+    private record Entry<T>(Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {}
+
+    /** The rule of a statement that affects only its session, or nothing. */
+    private static final Rule<Statement> ANY_USER = (rules, node) -> {};
+
+    /** The rule of a statement whose plan carries its required privileges. */
+    private static final Rule<Statement> CHECKED_BY_PLAN = ANY_USER;
+
+    /** The rule of a statement that checks each object or nested statement when it reaches it. */
+    private static final Rule<Statement> CHECKED_WHEN_RUN = ANY_USER;
+
+    private static final Map<Class<?>, Entry<?>> ENTRIES = new HashMap<>();
+
+    /** The names that EXPLAIN shows for commands whose tag is vague or depends on the spelling. */
+    private static final Map<Class<?>, String> NAMES = Map.of(
+            StartTransaction.class, "START TRANSACTION",
+            ReleaseSavepoint.class, "RELEASE SAVEPOINT",
+            SetTransaction.class, "SET TRANSACTION",
+            SetSchema.class, "SET SCHEMA",
+            SetVariable.class, "SET",
+            CreateTableAs.class, "CREATE TABLE");
+
+    static {
+        queries();
+        transactions();
+        sessions();
+        schemaObjects();
+        indexes();
+        users();
+        administration();
+        tableSnapshots();
+    }
+
+    private StatementTable() {}
+
+    private static void queries() {
+        define(
+                Query.class,
+                "SELECT",
+                CHECKED_BY_PLAN,
+                (planner, node) -> QueryPlanners.planQuery(node, planner.queries()));
+        define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, dml());
+        define(Update.class, "UPDATE", CHECKED_BY_PLAN, dml());
+        define(Delete.class, "DELETE", CHECKED_BY_PLAN, dml());
+        define(Merge.class, "MERGE", CHECKED_BY_PLAN, dml());
+        define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, dml());
+        define(
+                Copy.class,
+                "COPY",
+                StatementRules::copy,
+                (planner, node) -> CopyPlanner.plan(node, planner.queries().context(), planner::plan));
+        define(
+                Explain.class,
+                "EXPLAIN",
+                (rules, node) -> authorize(node.statement(), rules),
+                StatementPlanner::explain);
+        define(
+                ShowCatalog.class,
+                "SELECT",
+                StatementRules::show,
+                (planner, node) -> new ShowCatalogPlan(
+                        node,
+                        planner.parsed().path(),
+                        planner.session().engine().database()));
+        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(node -> Command.of(DoBlockCompiler.compile(node.code()))));
+    }
+
+    private static void transactions() {
+        define(
+                StartTransaction.class,
+                node -> node.begin() ? "BEGIN" : "START TRANSACTION",
+                ANY_USER,
+                run((session, node) -> session.begin(node.modes())));
+        define(Commit.class, "COMMIT", ANY_USER, run((session, node) -> session.commit()));
+        define(Rollback.class, "ROLLBACK", ANY_USER, plan(CommandPlanner::rollback));
+        define(
+                Savepoint.class,
+                "SAVEPOINT",
+                ANY_USER,
+                run((session, node) -> session.setSavepoint(node.name().text())));
+        define(
+                ReleaseSavepoint.class,
+                "RELEASE",
+                ANY_USER,
+                run((session, node) -> session.release(node.name().text())));
+        define(SetTransaction.class, "SET", ANY_USER, plan(CommandPlanner::setTransaction));
+        define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints));
+        define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new));
+    }
+
+    private static void sessions() {
+        define(
+                SetVariable.class,
+                node -> node.values().isEmpty() ? "RESET" : "SET",
+                ANY_USER,
+                plan(CommandPlanner::setVariable));
+        define(SetSchema.class, "SET", ANY_USER, plan(CommandPlanner::setSchema));
+        define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
+        define(Prepare.class, "PREPARE", ANY_USER, inSession(SessionCommands::prepare));
+        define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, inSession(SessionCommands::execute));
+        define(
+                Deallocate.class,
+                node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE",
+                ANY_USER,
+                inSession((commands, node) -> commands.deallocate(node.name())));
+        define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, inSession(SessionCommands::declare));
+        define(
+                Fetch.class,
+                node -> node.move() ? "MOVE" : "FETCH",
+                CHECKED_WHEN_RUN,
+                inSession(SessionCommands::fetch));
+        define(
+                Close.class,
+                node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR",
+                ANY_USER,
+                inSession((commands, node) -> commands.close(node.name())));
+        define(
+                Discard.class,
+                node -> "DISCARD " + node.target(),
+                ANY_USER,
+                inSession((commands, node) -> Command.of(control -> commands.discard(node.target()))));
+        define(Unlisten.class, "UNLISTEN", ANY_USER, run((session, node) -> {}));
+    }
+
+    private static void schemaObjects() {
+        define(
+                CreateSchema.class,
+                "CREATE SCHEMA",
+                (rules, node) -> rules.user().require(ObjectAddress.DATABASE, Privilege.CREATE),
+                ddl(ObjectCommands::createSchema));
+        define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create));
+        define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
+        define(
+                AlterTable.class,
+                node -> "ALTER " + node.type(),
+                StatementRules::alterTable,
+                plan(DdlPlanner::alterTable));
+        define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, ddl(TableCommands::truncate));
+        define(
+                CreateView.class,
+                "CREATE VIEW",
+                CHECKED_WHEN_RUN,
+                (planner, node) -> new CreateViewPlan(node, planner.queriesAtExecution()));
+        define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
+        define(
+                AlterSequence.class,
+                "ALTER SEQUENCE",
+                owner(ObjectType.SEQUENCE, AlterSequence::name),
+                ddl(SequenceCommands::alter));
+        define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(EnumCommands::create));
+        define(
+                AddEnumValue.class,
+                "ALTER TYPE",
+                owner(ObjectType.TYPE, AddEnumValue::name),
+                ddl(EnumCommands::addValue));
+        define(
+                RenameEnumValue.class,
+                "ALTER TYPE",
+                owner(ObjectType.TYPE, RenameEnumValue::name),
+                (planner, node) -> EnumCommands.planRename(node, planner.queriesAtExecution()));
+        define(CreateExtension.class, "CREATE EXTENSION", ANY_USER, plan(DdlPlanner::createExtension));
+        define(Rename.class, node -> "ALTER " + node.type(), StatementRules::rename, ddl(ObjectCommands::rename));
+        define(
+                AlterOwner.class,
+                node -> "ALTER " + node.type(),
+                (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                ddl(OwnerCommands::alter));
+        define(
+                Comment.class,
+                "COMMENT",
+                (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                ddl(ObjectCommands::comment));
+        define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop));
+    }
+
+    private static void indexes() {
+        define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::of));
+        define(
+                AlterIndexBuild.class,
+                "ALTER INDEX",
+                owner(ObjectType.INDEX, AlterIndexBuild::name),
+                plan(DdlPlanner::alterIndexBuild));
+        define(
+                AlterIndexOptions.class,
+                "ALTER INDEX",
+                owner(ObjectType.INDEX, AlterIndexOptions::name),
+                plan(DdlPlanner::alterIndexOptions));
+        define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::of));
+    }
+
+    private static void users() {
+        Rule<Statement> manage = administrator("manage users");
+        define(CreateUser.class, "CREATE ROLE", manage, ddl(UserCommands::create));
+        define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter));
+        define(DropUser.class, "DROP ROLE", manage, ddl(UserCommands::drop));
+        define(ReassignOwned.class, "REASSIGN OWNED", manage, ddl(OwnerCommands::reassign));
+        define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop));
+        define(
+                ChangePrivileges.class,
+                node -> node.revoke() ? "REVOKE" : "GRANT",
+                CHECKED_WHEN_RUN,
+                ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
+    }
+
+    private static void administration() {
+        Rule<Statement> administer = administrator("administer the database");
+        define(SetDatabase.class, "SET DATABASE", administer, plan(DdlPlanner::setDatabase));
+        define(
+                Checkpoint.class,
+                "CHECKPOINT",
+                administer,
+                run((session, node) -> session.database().checkpoint()));
+        define(Backup.class, node -> node.kind().command(), administer, plan(BackupPlanner::plan));
+        define(Shutdown.class, "SHUTDOWN", administer, run((session, node) -> session.shutdown()));
+        define(Analyze.class, node -> node.vacuum() ? "VACUUM" : "ANALYZE", ANY_USER, plan(DdlPlanner::analyze));
+        define(
+                CheckTable.class,
+                "CHECK TABLE",
+                owner(ObjectType.TABLE, CheckTable::table),
+                plan(CommandPlanner::checkTable));
+    }
+
+    private static void tableSnapshots() {
+        Rule<Statement> manage = administrator("manage publications");
+        define(CreatePublication.class, "CREATE PUBLICATION", manage, plan(SnapshotCommandPlanner::createPublication));
+        define(AlterPublication.class, "ALTER PUBLICATION", manage, plan(AlterPublicationPlan::of));
+        define(DropPublication.class, "DROP PUBLICATION", manage, plan(SnapshotCommandPlanner::dropPublication));
+        Rule<Statement> access = administrator("access table snapshots");
+        define(PublishTables.class, "PUBLISH TABLE", access, plan(SnapshotCommandPlanner::publish));
+        define(ShowSnapshots.class, "SHOW SNAPSHOTS", access, plan(SnapshotCommandPlanner::showSnapshots));
+        define(ExpireSnapshots.class, "EXPIRE SNAPSHOTS", access, plan(SnapshotCommandPlanner::expireSnapshots));
+        define(CreateTag.class, "CREATE TAG", access, plan(SnapshotCommandPlanner::createTag));
+        define(DropTag.class, "DROP TAG", access, plan(SnapshotCommandPlanner::dropTag));
+    }
+
+    private static <T> void define(Class<T> kind, String tag, Rule<? super T> rule, Planner<T> planner) {
+        define(kind, node -> tag, rule, planner);
+    }
+
+    private static <T> void define(Class<T> kind, Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {
+        ENTRIES.put(kind, new Entry<>(tag, rule, planner));
+    }
+
+    private static Rule<Statement> administrator(String action) {
+        return (rules, node) -> rules.user().requireAdministrator(action);
+    }
+
+    private static <T> Rule<T> owner(ObjectType type, Function<T, QualifiedName> name) {
+        return (rules, node) -> rules.requireOwner(type, name.apply(node));
+    }
+
+    /** Plans a statement from its syntax tree alone. */
+    private static <T> Planner<T> plan(Function<T, StatementPlan> plan) {
+        return (planner, node) -> plan.apply(node);
+    }
+
+    /** Plans a statement that only calls its session. */
+    private static <T> Planner<T> run(BiConsumer<SessionControl, T> action) {
+        return plan(node -> Command.of(session -> action.accept(session, node)));
+    }
+
+    /** Plans a statement that changes the catalog in the session's transaction. */
+    private static <T> Planner<T> ddl(BiConsumer<DdlContext, T> executor) {
+        return plan(node -> DdlPlanner.command(ddl -> executor.accept(ddl, node)));
+    }
+
+    private static <T extends Statement> Planner<T> dml() {
+        return (planner, node) -> DmlPlanner.plan(node, planner.queries());
+    }
+
+    private static <T extends SessionStatement> Planner<T> inSession(BiFunction<SessionCommands, T, CommandPlan> plan) {
+        return (planner, node) -> plan.apply(planner.sessionCommands(), node);
+    }
+
+    @SuppressWarnings("unchecked") // An entry accepts the instances of the class under which it is stored.
+    private static Entry<Statement> entry(Statement statement) {
+        Entry<?> entry = ENTRIES.get(statement instanceof Query ? Query.class : statement.getClass());
+        if (entry == null) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to run this statement");
+        }
+        return (Entry<Statement>) entry;
+    }
+
+    static Set<Class<?>> kinds() {
+        return Set.copyOf(ENTRIES.keySet());
+    }
+
+    /** Returns the command tag that the protocol reports, without its row count. */
+    static String tag(Statement statement) {
+        return entry(statement).tag.apply(statement);
+    }
+
+    /** Returns the name of a command in EXPLAIN output. */
+    static String name(Statement statement) {
+        return statement instanceof Rollback node && node.savepoint() != null
+                ? "ROLLBACK TO SAVEPOINT"
+                : NAMES.getOrDefault(statement.getClass(), tag(statement));
+    }
+
+    /** Throws INSUFFICIENT_PRIVILEGE if the user of {@code rules} may not run a statement. */
+    static void authorize(Statement statement, StatementRules rules) {
+        entry(statement).rule.check(rules, statement);
+    }
+
+    static StatementPlan plan(Statement statement, StatementPlanner planner) {
+        return entry(statement).planner.plan(planner, statement);
+    }
+}
