@@ -8,13 +8,15 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
 
 /** The users of a catalog and the access control lists of its objects. Immutable. */
+@StoredAs(AccessControl.StoredAccess.class)
 public final class AccessControl {
     /** The state of a new database, in which every user may look up the objects of the default schema. */
     public static final AccessControl INITIAL = new AccessControl(
@@ -112,20 +114,16 @@ public final class AccessControl {
         return new AccessControl(users, changed);
     }
 
-    void write(ByteWriter writer) {
-        writer.putVarint(users.size());
-        users.values().forEach(user -> user.write(writer));
-        writer.putVarint(acls.size());
-        acls.forEach((address, acl) -> acl.write(CatalogCodec.writeAddress(writer, address)));
-    }
-
-    static AccessControl read(ByteReader reader) {
-        SortedMap<Long, UserDef> users = new TreeMap<>();
-        CatalogCodec.readList(reader, UserDef::read).forEach(user -> users.put(user.id(), user));
-        Map<ObjectAddress, Acl> acls = new LinkedHashMap<>();
-        for (int i = reader.getCount(); i > 0; i--) {
-            acls.put(CatalogCodec.readAddress(reader), Acl.read(reader));
+    record StoredAccess(
+            @Stored(1) SortedMap<Long, UserDef> users,
+            @Stored(2) Map<ObjectAddress, Acl> acls) implements Supplier<AccessControl> {
+        StoredAccess(AccessControl access) {
+            this(access.users, access.acls);
         }
-        return new AccessControl(users, acls);
+
+        @Override
+        public AccessControl get() {
+            return new AccessControl(users, acls);
+        }
     }
 }

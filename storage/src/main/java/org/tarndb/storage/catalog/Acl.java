@@ -5,8 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.Stored;
 
 /**
  * The access control list of an object. Users are identified by ID.
@@ -14,9 +13,16 @@ import org.tarndb.storage.codec.ByteWriter;
  * @param entries the granted privileges, including the owner's
  * @param explicit whether GRANT or REVOKE has been applied to the object
  */
-public record Acl(long owner, List<Entry> entries, boolean explicit) {
+public record Acl(
+        @Stored(1) long owner,
+        @Stored(2) List<Entry> entries,
+        @Stored(3) boolean explicit) {
     /** One granted privilege. {@code grantable} stands for WITH GRANT OPTION. */
-    public record Entry(long grantee, long grantor, Privilege privilege, boolean grantable) {
+    public record Entry(
+            @Stored(1) long grantee,
+            @Stored(2) long grantor,
+            @Stored(3) Privilege privilege,
+            @Stored(4) boolean grantable) {
         public Entry withGrantable(boolean changed) {
             return new Entry(grantee, grantor, privilege, changed);
         }
@@ -118,28 +124,5 @@ public record Acl(long owner, List<Entry> entries, boolean explicit) {
                     entry.grantable));
         }
         return new Acl(user, changed.entries, explicit);
-    }
-
-    public void write(ByteWriter writer) {
-        writer.putVarint(owner).putVarint(entries.size());
-        for (Entry entry : entries) {
-            writer.putVarint(entry.grantee + 1)
-                    .putVarint(entry.grantor)
-                    .putByte(entry.privilege.ordinal())
-                    .putBoolean(entry.grantable);
-        }
-        writer.putBoolean(explicit);
-    }
-
-    public static Acl read(ByteReader reader) {
-        return new Acl(reader.getVarint(), CatalogCodec.readList(reader, Acl::readEntry), reader.getBoolean());
-    }
-
-    private static Entry readEntry(ByteReader reader) {
-        return new Entry(
-                reader.getVarint() - 1,
-                reader.getVarint(),
-                CatalogCodec.readConstant(reader, Privilege.values()),
-                reader.getBoolean());
     }
 }

@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.StoredAs;
 
 /**
  * The schema objects of one database version.
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable: the {@code with} methods return a new catalog. Versions share one instance until the schema changes, so
  * callers can detect schema changes by comparing references.
  */
+@StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog {
     /** The SQL catalog name, which is the first part of a fully qualified table name. */
     public static final String SQL_NAME = "tarn";

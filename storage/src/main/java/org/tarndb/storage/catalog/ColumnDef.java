@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -10,12 +11,12 @@ import org.tarndb.storage.type.SqlType;
  *     column's expression; null if there is none
  */
 public record ColumnDef(
-        String name,
-        SqlType type,
-        boolean nullable,
-        @Nullable String defaultSql,
-        Generation generation) {
-    /** The GENERATED clause. Files store the ordinals. */
+        @Stored(1) String name,
+        @Stored(2) SqlType type,
+        @Stored(3) boolean nullable,
+        @Stored(value = 4, nullable = true) @Nullable String defaultSql,
+        @Stored(5) Generation generation) {
+    /** The GENERATED clause. */
     public enum Generation {
         NONE,
         IDENTITY_BY_DEFAULT,

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import org.tarndb.storage.format.Stored;
 
 /**
  * A FOREIGN KEY constraint with MATCH SIMPLE semantics: rows with a NULL referencing column are not checked.
@@ -15,17 +16,17 @@ import java.util.List;
  * @param state ACTIVE unless the constraint is being added online or was added as NOT VALID
  */
 public record ForeignKeyDef(
-        long id,
-        String name,
-        List<Integer> columns,
-        long referencedTableId,
-        long referencedIndexId,
-        ReferentialAction onDelete,
-        ReferentialAction onUpdate,
-        boolean deferrable,
-        boolean initiallyDeferred,
-        long supportingIndexId,
-        ForeignKeyState state) {
+        @Stored(1) long id,
+        @Stored(2) String name,
+        @Stored(3) List<Integer> columns,
+        @Stored(4) long referencedTableId,
+        @Stored(5) long referencedIndexId,
+        @Stored(6) ReferentialAction onDelete,
+        @Stored(7) ReferentialAction onUpdate,
+        @Stored(8) boolean deferrable,
+        @Stored(9) boolean initiallyDeferred,
+        @Stored(10) long supportingIndexId,
+        @Stored(11) ForeignKeyState state) {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
 

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.Stored;
 
 /**
  * One part of an index key: a column or an expression.
@@ -8,7 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param ordinal the zero-based column position, or {@link #EXPRESSION}
  * @param expression the expression as SQL text, or null for a column
  */
-public record IndexColumn(int ordinal, @Nullable String expression, boolean descending, boolean nullsFirst) {
+public record IndexColumn(
+        @Stored(1) int ordinal,
+        @Stored(value = 2, nullable = true) @Nullable String expression,
+        @Stored(3) boolean descending,
+        @Stored(4) boolean nullsFirst) {
     /** The ordinal of a key part that is an expression. */
     public static final int EXPRESSION = -1;
 

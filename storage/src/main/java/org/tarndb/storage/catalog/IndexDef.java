@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.tarndb.storage.format.Stored;
 
 /**
  * The definition of a secondary index. {@link IndexEntries} describes the entry format.
@@ -16,14 +17,14 @@ import java.util.TreeMap;
  *     name, is invisible to name lookups, and is removed when its build ends.
  */
 public record IndexDef(
-        long id,
-        String name,
-        long tableId,
-        IndexShape shape,
-        boolean constraint,
-        IndexState state,
-        SortedMap<String, String> options,
-        long replaces) {
+        @Stored(1) long id,
+        @Stored(2) String name,
+        @Stored(3) long tableId,
+        @Stored(4) IndexShape shape,
+        @Stored(5) boolean constraint,
+        @Stored(6) IndexState state,
+        @Stored(7) SortedMap<String, String> options,
+        @Stored(8) long replaces) {
     /** The value of {@code replaces} for an ordinary index. */
     public static final long NO_INDEX = 0;
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.Stored;
 
 /**
  * The part of an index definition that determines the index's contents.
@@ -16,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param predicate the condition of a partial index as SQL text, or null to index all rows
  */
 public record IndexShape(
-        List<IndexColumn> columns,
-        boolean unique,
-        boolean nullsDistinct,
-        List<Integer> included,
-        @Nullable String predicate) {
+        @Stored(1) List<IndexColumn> columns,
+        @Stored(2) boolean unique,
+        @Stored(3) boolean nullsDistinct,
+        @Stored(4) List<Integer> included,
+        @Stored(value = 5, nullable = true) @Nullable String predicate) {
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);

@@ -1,12 +1,17 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.format.Stored;
+
 /**
  * A reference to anything in the catalog that can have a comment or dependents.
  *
  * @param id the object's ID, the ID of the table or view that contains it, or 0 for a schema
  * @param name the name of a schema, column, constraint or index; otherwise empty
  */
-public record ObjectAddress(ObjectKind kind, long id, String name) {
+public record ObjectAddress(
+        @Stored(1) ObjectKind kind,
+        @Stored(2) long id,
+        @Stored(3) String name) {
     public static final ObjectAddress DATABASE = new ObjectAddress(ObjectKind.DATABASE, 0, Catalog.SQL_NAME);
 
     public static ObjectAddress of(SchemaObject object) {

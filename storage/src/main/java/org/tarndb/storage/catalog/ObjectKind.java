@@ -2,7 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.Locale;
 
-/** The kinds of catalog objects. Files store the ordinals, so new constants go at the end. */
+/** The kinds of catalog objects. */
 public enum ObjectKind {
     SCHEMA,
     TABLE,

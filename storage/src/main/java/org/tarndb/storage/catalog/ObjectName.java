@@ -1,9 +1,11 @@
 package org.tarndb.storage.catalog;
 
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 
 /** A schema-qualified name, after case folding. */
-public record ObjectName(String schema, String name) {
+public record ObjectName(
+        @Stored(1) String schema, @Stored(2) String name) {
     /** Returns whether the name is in the temporary schema of a session. */
     public boolean isTemporary() {
         return SearchPath.isTemporary(schema);

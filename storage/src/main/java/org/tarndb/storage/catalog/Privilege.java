@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The privileges of GRANT, in the order in which PostgreSQL displays them. Files store the ordinals. */
+/** The privileges of GRANT, in the order in which PostgreSQL displays them. */
 public enum Privilege {
     INSERT('a'),
     SELECT('r'),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.tarndb.storage.format.Stored;
 
 /**
  * A publication: a set of tables whose table snapshots are published on a schedule.
@@ -21,16 +22,16 @@ import java.util.TreeMap;
  * @param paused whether publishing is suspended
  */
 public record PublicationDef(
-        long id,
-        String name,
-        List<Long> tableIds,
-        String location,
-        boolean isParent,
-        SortedMap<String, String> options,
-        long everyMillis,
-        int keepVersions,
-        long keepMillis,
-        boolean paused) {
+        @Stored(1) long id,
+        @Stored(2) String name,
+        @Stored(3) List<Long> tableIds,
+        @Stored(4) String location,
+        @Stored(5) boolean isParent,
+        @Stored(6) SortedMap<String, String> options,
+        @Stored(7) long everyMillis,
+        @Stored(8) int keepVersions,
+        @Stored(9) long keepMillis,
+        @Stored(10) boolean paused) {
     public PublicationDef {
         tableIds = List.copyOf(tableIds);
         options = Collections.unmodifiableSortedMap(new TreeMap<>(options));

@@ -3,7 +3,7 @@ package org.tarndb.storage.catalog;
 import java.util.List;
 
 /** A table, view, sequence or type. These objects share one namespace per schema. Implementations are immutable. */
-public interface SchemaObject {
+public sealed interface SchemaObject permits TableDef, ViewDef, SequenceDef, TypeDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 

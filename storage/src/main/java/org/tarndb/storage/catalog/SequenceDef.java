@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.Stored;
 
 /**
  * A sequence. The definition is transactional; the current position is not, and is kept in a separate counter.
@@ -9,13 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param counterId the ID of the counter. RESTART switches to a new counter, so a rollback restores the old position.
  * @param initialValue the counter's first value
  */
+@Stored(3)
 public record SequenceDef(
-        long id,
-        ObjectName name,
-        SequenceOptions options,
-        @Nullable ObjectAddress owner,
-        long counterId,
-        long initialValue)
+        @Stored(1) long id,
+        @Stored(2) ObjectName name,
+        @Stored(3) SequenceOptions options,
+        @Stored(value = 4, nullable = true) @Nullable ObjectAddress owner,
+        @Stored(5) long counterId,
+        @Stored(6) long initialValue)
         implements SchemaObject {
     @Override
     public ObjectKind kind() {

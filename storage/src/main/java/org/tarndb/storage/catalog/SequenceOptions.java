@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -9,7 +10,14 @@ import org.tarndb.storage.type.SqlType;
  * @param increment the nonzero step, which is negative for a descending sequence
  * @param cache the declared CACHE size, which has no effect because all sessions share one counter
  */
-public record SequenceOptions(SqlType type, long start, long increment, long min, long max, long cache, boolean cycle) {
+public record SequenceOptions(
+        @Stored(1) SqlType type,
+        @Stored(2) long start,
+        @Stored(3) long increment,
+        @Stored(4) long min,
+        @Stored(5) long max,
+        @Stored(6) long cache,
+        @Stored(7) boolean cycle) {
     /** Returns how many values follow {@code value} before the sequence reaches its bound, up to {@code limit}. */
     public long stepsAfter(long value, long limit) {
         if (increment > 0 ? value >= max : value <= min) {

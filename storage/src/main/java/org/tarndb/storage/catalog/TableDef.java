@@ -7,16 +7,21 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
+import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
 
 /**
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
  * references.
  */
+@Stored(1)
+@StoredAs(TableDef.StoredTable.class)
 public final class TableDef implements SchemaObject {
     private final long id;
     private final ObjectName name;
@@ -355,6 +360,74 @@ public final class TableDef implements SchemaObject {
     @Override
     public String toString() {
         return name.toString();
+    }
+
+    /** @param missingValues the encoded missing values by column ID, except for NULL */
+    record StoredTable(
+            @Stored(1) long id,
+            @Stored(2) ObjectName name,
+            @Stored(3) List<ColumnDef> columns,
+            @Stored(4) List<Integer> primaryKey,
+            @Stored(5) String primaryKeyName,
+            @Stored(6) List<IndexDef> indexes,
+            @Stored(7) SortedMap<String, String> options,
+            @Stored(8) List<CheckDef> checks,
+            @Stored(9) List<ForeignKeyDef> foreignKeys,
+            @Stored(10) List<Integer> droppedColumnNumbers,
+            @Stored(11) int schemaId,
+            @Stored(12) int lastColumnId,
+            @Stored(13) List<Integer> columnIds,
+            @Stored(14) SortedMap<Integer, byte[]> missingValues,
+            @Stored(15) List<RowSchemas.OldSchema> oldSchemas)
+            implements Supplier<TableDef> {
+        StoredTable(TableDef table) {
+            this(
+                    table.id,
+                    table.name,
+                    table.columns,
+                    table.primaryKey,
+                    table.primaryKeyName,
+                    table.indexes,
+                    table.options,
+                    table.checks,
+                    table.foreignKeys,
+                    table.droppedColumnNumbers,
+                    table.schemas.schemaId(),
+                    table.lastColumnId(),
+                    table.schemas.columns().stream().map(RowSchemas.Column::id).toList(),
+                    new TreeMap<>(),
+                    table.schemas.oldSchemas());
+            for (RowSchemas.Column column : table.schemas.columns()) {
+                Object value = column.missingValue();
+                if (value != null) {
+                    missingValues.put(column.id(), RowSchemas.encodeValue(column.type(), value));
+                }
+            }
+        }
+
+        @Override
+        public TableDef get() {
+            List<RowSchemas.Column> current = new ArrayList<>();
+            for (ColumnDef column : columns) {
+                int columnId = columnIds.get(current.size());
+                Object missingValue = RowSchemas.decodeValue(column.type(), missingValues.get(columnId));
+                current.add(new RowSchemas.Column(columnId, column.type(), missingValue));
+            }
+            for (IndexDef index : indexes) {
+                index.shape().withOrdinals(ordinal -> Objects.checkIndex(ordinal, columns.size()));
+            }
+            foreignKeys.forEach(key -> key.columns().forEach(ordinal -> Objects.checkIndex(ordinal, columns.size())));
+            return builder(id, name)
+                    .columns(columns)
+                    .primaryKey(primaryKey, primaryKeyName)
+                    .indexes(indexes)
+                    .options(options)
+                    .checks(checks)
+                    .foreignKeys(foreignKeys)
+                    .droppedColumnNumbers(droppedColumnNumbers)
+                    .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
+                    .build();
+        }
     }
 
     /** A builder for {@link TableDef}. Not thread-safe. */

@@ -1,12 +1,14 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** A user-defined type. Columns embed a copy of the definition, which the {@link Catalog} keeps current. */
-public record TypeDef(EnumDef definition) implements SchemaObject {
+@Stored(4)
+public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
     @Override
     public long id() {
         return definition.id();

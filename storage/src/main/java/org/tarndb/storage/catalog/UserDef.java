@@ -1,8 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.Stored;
 
 /**
  * A database user.
@@ -12,11 +11,11 @@ import org.tarndb.storage.codec.ByteWriter;
  * @param verifier the SCRAM-SHA-256 verifier of the password in PostgreSQL's format, or null
  */
 public record UserDef(
-        long id,
-        String name,
-        boolean administrator,
-        boolean canLogIn,
-        @Nullable String verifier) {
+        @Stored(1) long id,
+        @Stored(2) String name,
+        @Stored(3) boolean administrator,
+        @Stored(4) boolean canLogIn,
+        @Stored(value = 5, nullable = true) @Nullable String verifier) {
     /** The administrator of a new database. It cannot be dropped, renamed or demoted. */
     public static final UserDef BUILT_IN = new UserDef(0, "tarn", true, true, null);
     /** The ID of the grantee PUBLIC, which stands for all users. */
@@ -24,20 +23,6 @@ public record UserDef(
 
     public boolean isBuiltIn() {
         return id == BUILT_IN.id;
-    }
-
-    public void write(ByteWriter writer) {
-        CatalogCodec.writeOptional(
-                writer.putVarint(id).putString(name).putBoolean(administrator).putBoolean(canLogIn), verifier);
-    }
-
-    public static UserDef read(ByteReader reader) {
-        return new UserDef(
-                reader.getVarint(),
-                reader.getString(),
-                reader.getBoolean(),
-                reader.getBoolean(),
-                CatalogCodec.readOptional(reader));
     }
 
     /** Returns only the name, so that the verifier cannot reach a log. */

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.tarndb.storage.format.Stored;
 
 /**
  * A view.
@@ -11,7 +12,13 @@ import java.util.Set;
  * @param sql the query, with schema-qualified object names; rewritten when an object that it uses is altered
  * @param dependencies the objects and columns that the query uses directly
  */
-public record ViewDef(long id, ObjectName name, List<ColumnDef> columns, String sql, Set<ObjectAddress> dependencies)
+@Stored(2)
+public record ViewDef(
+        @Stored(1) long id,
+        @Stored(2) ObjectName name,
+        @Stored(3) List<ColumnDef> columns,
+        @Stored(4) String sql,
+        @Stored(5) Set<ObjectAddress> dependencies)
         implements SchemaObject {
     public ViewDef {
         columns = List.copyOf(columns);

@@ -14,8 +14,8 @@ import org.tarndb.storage.format.SectionType;
  * database ID. Its format version is the version of the database as a whole.
  */
 final class DatabaseIdentity {
-    /** Raise the version whenever any stored format changes, so that older databases are rejected unmodified. */
-    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 5, "database identity");
+    /** Raise the version for a change that numbered fields cannot express, so that other releases reject the database. */
+    static final SectionType SECTION_TYPE = new SectionType("TARN-DB\n", 6, "database identity");
 
     static final String FILE_NAME = "tarn.identity";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";

@@ -2,6 +2,7 @@ package org.tarndb.storage.codec;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 
@@ -104,6 +105,19 @@ public final class ByteReader {
         return (int) value;
     }
 
+    int getSignedInt() {
+        long value = getVarint();
+        if (value != (int) value) {
+            throw corruptionError("integer " + value + " before offset " + offset() + " is out of range");
+        }
+        return (int) value;
+    }
+
+    /** Reads a byte array and returns a reader for its contents. */
+    ByteReader getNested() {
+        return new ByteReader(getBytes(), source);
+    }
+
     public byte[] getBytes() {
         int count = getCount();
         if (count > size - offset()) {
@@ -143,6 +157,13 @@ public final class ByteReader {
         if (offset() != size) {
             throw corruptionError("unexpected trailing data at offset " + offset());
         }
+    }
+
+    /** Creates the FILE_FORMAT_UNKNOWN error for a required field, kind or flag that this release does not know. */
+    public TarnException unsupportedError(String feature) {
+        return new TarnException(ErrorCode.FILE_FORMAT_UNKNOWN, source + " requires an unsupported feature: " + feature)
+                .withDetail("The data was written by a later release of Tarn.")
+                .withHint("Upgrade Tarn.");
     }
 
     /** Creates a FILE_CORRUPTED error that names this reader's source. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout.OldSchemaReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
@@ -34,10 +35,11 @@ public final class RowSchemas {
     public record Column(int id, SqlType type, @Nullable Object missingValue) {}
 
     /** A column of an old schema, which may since have been dropped. */
-    public record StoredColumn(int id, SqlType type) {}
+    public record StoredColumn(@Stored(1) int id, @Stored(2) SqlType type) {}
 
     /** A schema that is no longer used for new rows. */
-    public record OldSchema(int schemaId, List<StoredColumn> columns) {
+    public record OldSchema(
+            @Stored(1) int schemaId, @Stored(2) List<StoredColumn> columns) {
         public OldSchema {
             columns = List.copyOf(columns);
         }
@@ -70,6 +72,20 @@ public final class RowSchemas {
             columns.add(new Column(columns.size(), type, null));
         }
         return new RowSchemas(0, columns.size() - 1, columns, List.of());
+    }
+
+    /** Encodes a missing value as a single-column row. */
+    public static byte[] encodeValue(SqlType type, Object value) {
+        return new RowLayout(List.of(type)).encode(new Object[] {value});
+    }
+
+    /** Decodes a missing value, which is null if the row is. Throws IllegalArgumentException for a malformed row. */
+    public static @Nullable Object decodeValue(SqlType type, byte @Nullable [] row) {
+        RowLayout layout = new RowLayout(List.of(type));
+        if (row != null && !layout.isWellFormed(row)) {
+            throw new IllegalArgumentException("invalid stored default of type " + type);
+        }
+        return row == null ? null : layout.get(row, 0);
     }
 
     private void requireDistinct() {

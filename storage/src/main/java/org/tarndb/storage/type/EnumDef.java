@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 
 /**
  * The definition of an enum type. Rows and indexes store a label's key, so adding or renaming a label does not rewrite
@@ -14,7 +15,12 @@ import org.tarndb.storage.error.TarnException;
  * @param labels the labels in sort order
  * @param keys the ascending keys of the labels, with gaps for labels that are added later
  */
-public record EnumDef(long id, String schema, String name, List<String> labels, List<Long> keys) {
+public record EnumDef(
+        @Stored(1) long id,
+        @Stored(2) String schema,
+        @Stored(3) String name,
+        @Stored(4) List<String> labels,
+        @Stored(5) List<Long> keys) {
     /** The initial distance between keys. It allows 32,767 labels and 48 insertions at the same position. */
     private static final long KEY_SPACING = 1L << 48;
 

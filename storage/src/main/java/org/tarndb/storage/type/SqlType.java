@@ -4,9 +4,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
 
 /**
  * A SQL type with its modifiers. One subclass for each family of types defines its text form, order, encodings and
@@ -14,6 +17,7 @@ import org.tarndb.storage.error.TarnException;
  *
  * <p>Methods take and return non-null values in the internal form that {@link TypeKind} documents. Immutable.
  */
+@StoredAs(SqlType.StoredType.class)
 public abstract class SqlType {
     public static final int UNSPECIFIED = -1;
     public static final int MAX_DECIMAL_PRECISION = 1000;
@@ -56,6 +60,34 @@ public abstract class SqlType {
 
     /** A field of a row type. */
     public record Field(String name, SqlType type) {}
+
+    /** @param modifier the precision plus one, which makes {@link #UNSPECIFIED} the default */
+    record StoredType(
+            @Stored(1) TypeKind kind,
+            @Stored(2) int modifier,
+            @Stored(3) int scale,
+            @Stored(value = 4, nullable = true) @Nullable SqlType element,
+            @Stored(value = 5, nullable = true) @Nullable EnumDef enumDef,
+            @Stored(6) boolean vector)
+            implements Supplier<SqlType> {
+        StoredType(SqlType type) {
+            this(
+                    type.kind,
+                    type.precision + 1,
+                    type.scale,
+                    type.kind == TypeKind.ARRAY ? type.element() : null,
+                    type.kind == TypeKind.ENUM ? type.enumDef() : null,
+                    type.lowerBound() == 0);
+        }
+
+        @Override
+        public SqlType get() {
+            if (element != null) {
+                return vector ? ArrayType.vector(element) : array(element);
+            }
+            return enumDef != null ? enumOf(enumDef) : of(kind, modifier - 1, scale);
+        }
+    }
 
     private final TypeKind kind;
     private final int precision;
@@ -347,7 +379,7 @@ public abstract class SqlType {
 
     @Override
     public final int hashCode() {
-        return ((kind.number() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
+        return ((kind.ordinal() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
     }
 
     /** Returns the type in SQL syntax, as PostgreSQL prints it. */

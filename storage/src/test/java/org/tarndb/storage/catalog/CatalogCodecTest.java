@@ -137,11 +137,9 @@ class CatalogCodecTest {
             try {
                 CatalogCodec.decode(corrupted, "the test's catalog");
             } catch (TarnException e) {
-                // The first byte is the version.
-                boolean otherVersion = corrupted.length > 0 && corrupted[0] != bytes[0];
-                assertEquals(
-                        otherVersion ? ErrorCode.FILE_FORMAT_UNKNOWN : ErrorCode.FILE_CORRUPTED,
-                        e.code(),
+                // Without a checksum, a damaged number can look like a field of a later release.
+                assertTrue(
+                        e.code() == ErrorCode.FILE_CORRUPTED || e.code() == ErrorCode.FILE_FORMAT_UNKNOWN,
                         "seed " + seed + ": " + e);
                 assertTrue(String.valueOf(e.getMessage()).startsWith("the test's catalog"), e::toString);
                 rejected++;

@@ -181,7 +181,7 @@ class DatabaseFilesTest {
         ByteBuffer.wrap(newer).putInt(56, Crc32c.of(newer, 0, 56));
         files.setContents(identity, newer);
         String message = assertOpenFails(ErrorCode.FILE_FORMAT_UNKNOWN, files.env(1), DATABASE);
-        assertTrue(message.contains("version 7") && message.contains("version 5"), message);
+        assertTrue(message.contains("version 7") && message.contains("version 6"), message);
     }
 
     @Test
@@ -198,7 +198,7 @@ class DatabaseFilesTest {
 
         assertTrue(message.contains("has unsupported format version 2"), message);
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, error.code());
-        assertEquals("This release of Tarn supports format version 5.", error.detail());
+        assertEquals("This release of Tarn supports format version 6.", error.detail());
         assertEquals(before, readDirectory(path));
     }
 

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.version.SequencePosition;
 
 /** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
@@ -34,21 +35,24 @@ public sealed interface CatalogChange {
         return NO_TABLE;
     }
 
-    record CreateSchema(String name) implements CatalogChange {
+    @Stored(1)
+    record CreateSchema(@Stored(1) String name) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withSchema(name);
         }
     }
 
-    record DropSchema(String name) implements CatalogChange {
+    @Stored(2)
+    record DropSchema(@Stored(1) String name) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutSchema(name);
         }
     }
 
-    record CreateTable(TableDef table) implements CatalogChange {
+    @Stored(3)
+    record CreateTable(@Stored(1) TableDef table) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withTable(table);
@@ -60,7 +64,8 @@ public sealed interface CatalogChange {
         }
     }
 
-    record DropTable(long tableId) implements CatalogChange {
+    @Stored(4)
+    record DropTable(@Stored(1) long tableId) implements CatalogChange {
         /** Throws SCHEMA_CHANGED if a foreign key still references the dropped table. */
         public void requireUnreferenced(Catalog catalog) {
             ForeignKeyConflicts.requireUnreferenced(catalog, tableId);
@@ -73,7 +78,8 @@ public sealed interface CatalogChange {
     }
 
     /** Creates a view, sequence or type, or replaces the one with the same ID. */
-    record PutObject(SchemaObject object) implements CatalogChange {
+    @Stored(5)
+    record PutObject(@Stored(1) SchemaObject object) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             if (!catalog.schemas().contains(object.name().schema())) {
@@ -85,7 +91,8 @@ public sealed interface CatalogChange {
     }
 
     /** Drops a view, sequence or type. */
-    record DropObject(long id) implements CatalogChange {
+    @Stored(6)
+    record DropObject(@Stored(1) long id) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutObject(id);
@@ -93,7 +100,10 @@ public sealed interface CatalogChange {
     }
 
     /** Sets a comment, or removes it if the text is null. */
-    record SetComment(ObjectAddress address, @Nullable String text) implements CatalogChange {
+    @Stored(7)
+    record SetComment(
+            @Stored(1) ObjectAddress address,
+            @Stored(value = 2, nullable = true) @Nullable String text) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withComment(address, text);
@@ -101,7 +111,9 @@ public sealed interface CatalogChange {
     }
 
     /** Stores a sequence position. It is kept beside the catalog, so that cached plans stay valid. */
-    record SetSequencePosition(long counterId, SequencePosition position) implements CatalogChange {
+    @Stored(8)
+    record SetSequencePosition(
+            @Stored(1) long counterId, @Stored(2) SequencePosition position) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog;
@@ -109,7 +121,10 @@ public sealed interface CatalogChange {
     }
 
     /** Sets a database property. A null value restores the default. */
-    record SetProperty(String name, @Nullable String value) implements CatalogChange {
+    @Stored(9)
+    record SetProperty(
+            @Stored(1) String name,
+            @Stored(value = 2, nullable = true) @Nullable String value) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withProperty(name, value);
@@ -117,7 +132,9 @@ public sealed interface CatalogChange {
     }
 
     /** Replaces all options of a table. */
-    record SetTableOptions(long tableId, SortedMap<String, String> options) implements CatalogChange {
+    @Stored(10)
+    record SetTableOptions(
+            @Stored(1) long tableId, @Stored(2) SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);
@@ -129,7 +146,8 @@ public sealed interface CatalogChange {
     }
 
     /** Creates an active index, or registers an index for an online build. */
-    record CreateIndex(IndexDef index) implements CatalogChange {
+    @Stored(11)
+    record CreateIndex(@Stored(1) IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withIndex(index);
@@ -142,7 +160,11 @@ public sealed interface CatalogChange {
     }
 
     /** Replaces all options of an online index build. */
-    record SetIndexOptions(long tableId, long indexId, SortedMap<String, String> options) implements CatalogChange {
+    @Stored(12)
+    record SetIndexOptions(
+            @Stored(1) long tableId,
+            @Stored(2) long indexId,
+            @Stored(3) SortedMap<String, String> options) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);
@@ -158,7 +180,8 @@ public sealed interface CatalogChange {
      * Activates an index at the end of its online build. The index is looked up by ID because it may have been altered.
      * A replacement index is removed, and the original index takes over its entries.
      */
-    record ActivateIndex(IndexDef index) implements CatalogChange {
+    @Stored(13)
+    record ActivateIndex(@Stored(1) IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(index.tableId());
@@ -176,7 +199,8 @@ public sealed interface CatalogChange {
     }
 
     /** Drops an index together with any replacement being built for it. Also used to abort an online build. */
-    record DropIndex(IndexDef index) implements CatalogChange {
+    @Stored(14)
+    record DropIndex(@Stored(1) IndexDef index) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             ForeignKeyConflicts.requireUnused(catalog, index);
@@ -190,7 +214,8 @@ public sealed interface CatalogChange {
     }
 
     /** Rebuilds an index within a transaction. */
-    record Reindex(long tableId, long indexId) implements CatalogChange {
+    @Stored(15)
+    record Reindex(@Stored(1) long tableId, @Stored(2) long indexId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);
@@ -201,21 +226,24 @@ public sealed interface CatalogChange {
         }
     }
 
-    record AddCheck(long tableId, CheckDef check) implements CatalogChange {
+    @Stored(16)
+    record AddCheck(@Stored(1) long tableId, @Stored(2) CheckDef check) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withCheck(tableId, check);
         }
     }
 
-    record DropCheck(long tableId, String name) implements CatalogChange {
+    @Stored(17)
+    record DropCheck(@Stored(1) long tableId, @Stored(2) String name) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutCheck(tableId, name);
         }
     }
 
-    record AddForeignKey(long tableId, ForeignKeyDef key) implements CatalogChange {
+    @Stored(18)
+    record AddForeignKey(@Stored(1) long tableId, @Stored(2) ForeignKeyDef key) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withForeignKey(tableId, key);
@@ -223,7 +251,9 @@ public sealed interface CatalogChange {
     }
 
     /** Marks a foreign key that was added online as validated. */
-    record ActivateForeignKey(long tableId, long keyId) implements CatalogChange {
+    @Stored(19)
+    record ActivateForeignKey(
+            @Stored(1) long tableId, @Stored(2) long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);
@@ -235,7 +265,9 @@ public sealed interface CatalogChange {
         }
     }
 
-    record DropForeignKey(long tableId, long keyId) implements CatalogChange {
+    @Stored(20)
+    record DropForeignKey(
+            @Stored(1) long tableId, @Stored(2) long keyId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutForeignKey(tableId, keyId);
@@ -243,7 +275,8 @@ public sealed interface CatalogChange {
     }
 
     /** Creates a publication or replaces the one with the same name. */
-    record SetPublication(PublicationDef publication) implements CatalogChange {
+    @Stored(21)
+    record SetPublication(@Stored(1) PublicationDef publication) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             for (long tableId : publication.tableIds()) {
@@ -258,14 +291,16 @@ public sealed interface CatalogChange {
     }
 
     /** Creates a user, or replaces the one with the same ID. */
-    record PutUser(UserDef user) implements CatalogChange {
+    @Stored(22)
+    record PutUser(@Stored(1) UserDef user) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withAccess(catalog.access().withUser(user));
         }
     }
 
-    record DropUser(long id) implements CatalogChange {
+    @Stored(23)
+    record DropUser(@Stored(1) long id) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withAccess(catalog.access().withoutUser(id));
@@ -273,21 +308,25 @@ public sealed interface CatalogChange {
     }
 
     /** Replaces the owner and the privileges of an object, unless it has been dropped. */
-    record SetAcl(ObjectAddress address, Acl acl) implements CatalogChange {
+    @Stored(24)
+    record SetAcl(
+            @Stored(1) ObjectAddress address, @Stored(2) Acl acl) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withAccess(catalog.access().withAcl(address, acl));
         }
     }
 
-    record DropPublication(String name) implements CatalogChange {
+    @Stored(25)
+    record DropPublication(@Stored(1) String name) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutPublication(name);
         }
     }
 
-    record AlterTable(long tableId, TableChange change) implements CatalogChange {
+    @Stored(26)
+    record AlterTable(@Stored(1) long tableId, @Stored(2) TableChange change) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);

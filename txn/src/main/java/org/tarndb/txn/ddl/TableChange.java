@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -12,8 +13,11 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
 
 /**
  * An incremental, journaled change to a table definition. It preserves everything else, including indexes registered
@@ -45,6 +49,8 @@ public sealed interface TableChange {
      *
      * @param missingValue the column's value in existing rows, in internal form
      */
+    @Stored(1)
+    @StoredAs(StoredAddColumn.class)
     record AddColumn(
             int schemaId, ColumnDef column, @Nullable Object missingValue) implements TableChange {
         @Override
@@ -54,8 +60,28 @@ public sealed interface TableChange {
         }
     }
 
+    /** The form of {@link AddColumn} in the journal. */
+    record StoredAddColumn(
+            @Stored(1) int schemaId,
+            @Stored(2) ColumnDef column,
+            @Stored(value = 3, nullable = true) byte @Nullable [] missingValue)
+            implements Supplier<AddColumn> {
+        StoredAddColumn(AddColumn add) {
+            this(
+                    add.schemaId,
+                    add.column,
+                    add.missingValue == null ? null : RowSchemas.encodeValue(add.column.type(), add.missingValue));
+        }
+
+        @Override
+        public AddColumn get() {
+            return new AddColumn(schemaId, column, RowSchemas.decodeValue(column.type(), missingValue));
+        }
+    }
+
     /** Drops a column. Dependent indexes must already have been dropped. */
-    record DropColumn(int schemaId, int ordinal) implements TableChange {
+    @Stored(2)
+    record DropColumn(@Stored(1) int schemaId, @Stored(2) int ordinal) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
@@ -78,7 +104,12 @@ public sealed interface TableChange {
      *
      * @param shapes the index shapes rewritten for the new column name, by index ID
      */
-    record ChangeColumn(int schemaId, int ordinal, ColumnDef column, SortedMap<Long, IndexShape> shapes)
+    @Stored(3)
+    record ChangeColumn(
+            @Stored(1) int schemaId,
+            @Stored(2) int ordinal,
+            @Stored(3) ColumnDef column,
+            @Stored(4) SortedMap<Long, IndexShape> shapes)
             implements TableChange {
         public ChangeColumn {
             shapes = Collections.unmodifiableSortedMap(new TreeMap<>(shapes));
@@ -102,7 +133,8 @@ public sealed interface TableChange {
     }
 
     /** Renames an index and any replacement being built for it. */
-    record RenameIndex(long indexId, String name) implements TableChange {
+    @Stored(4)
+    record RenameIndex(@Stored(1) long indexId, @Stored(2) String name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             if (table.index(indexId) == null) {
@@ -113,7 +145,9 @@ public sealed interface TableChange {
     }
 
     /** Renames the primary key, a CHECK constraint or a foreign key. */
-    record RenameConstraint(String oldName, String name) implements TableChange {
+    @Stored(5)
+    record RenameConstraint(
+            @Stored(1) String oldName, @Stored(2) String name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             TableDef renamed = TableAlterations.withConstraintName(table, oldName, name);
@@ -130,7 +164,8 @@ public sealed interface TableChange {
         }
     }
 
-    record Rename(ObjectName name) implements TableChange {
+    @Stored(6)
+    record Rename(@Stored(1) ObjectName name) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             return TableAlterations.withName(table, name);
@@ -143,7 +178,12 @@ public sealed interface TableChange {
      * @param columns the same number of columns as before, possibly with new types
      * @param primaryKey the ordinals of the key columns, or empty
      */
-    record Rewrite(int schemaId, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName)
+    @Stored(7)
+    record Rewrite(
+            @Stored(1) int schemaId,
+            @Stored(2) List<ColumnDef> columns,
+            @Stored(3) List<Integer> primaryKey,
+            @Stored(4) String primaryKeyName)
             implements TableChange {
         public Rewrite {
             columns = List.copyOf(columns);
