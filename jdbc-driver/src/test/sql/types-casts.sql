@@ -219,3 +219,7 @@ SELECT o, length(n) FROM identified;
 --> 4294967293|63
 --> 4294967294|63
 --> 5|31
+
+-- An integer that is compared with an OID wraps around.
+SELECT -1 = 4294967295::oid, 4294967295::oid IN (-1, 2), 5::oid < i, 4294967295::oid = ANY (ARRAY[i]) FROM (VALUES (-1)) v(i);
+--> true|true|true|true

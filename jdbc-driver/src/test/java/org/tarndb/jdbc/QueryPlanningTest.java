@@ -97,6 +97,15 @@ class QueryPlanningTest {
     }
 
     @Test
+    void appendsStringToTextArray() throws SQLException {
+        assertEquals(List.of("{a,\"{b}\"}"), column("SELECT (ARRAY['a'] || ?)::text", "{b}"));
+        assertEquals(List.of("{b,a}"), column("SELECT (? || ARRAY['a'])::text", "b"));
+        assertEquals(List.of(true), column("SELECT 'b' = ANY (?)", "{a,b}"));
+        assertEquals(List.of(true), column("SELECT ARRAY['a'] = ? AND 5 < ?", "{a}", 5.25));
+        assertEquals(List.of(2), column("SELECT cardinality(?::text[])", "{a,b}"));
+    }
+
+    @Test
     void usesDeclaredTypeOfNull() throws SQLException {
         try (PreparedStatement update =
                 connection.prepareStatement("UPDATE t SET id = coalesce(v.k, id) FROM (VALUES (?)) v (k)")) {

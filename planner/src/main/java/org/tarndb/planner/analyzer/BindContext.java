@@ -221,16 +221,20 @@ public final class BindContext {
     Call call(ResolvedCall call, List<Expr> arguments) {
         List<SqlType> types = call.argumentTypes();
         if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
+            List<Expr> operands = coercer.matchOids(arguments);
             return Call.of(
                     operator,
                     SqlType.BOOLEAN,
-                    comparand(arguments.get(0), types.get(0)),
-                    comparand(arguments.get(1), types.get(1)));
+                    comparand(operands.get(0), types.get(0)),
+                    comparand(operands.get(1), types.get(1)));
         }
         return Call.of(call, coercer.coerce(arguments, types));
     }
 
     private Expr comparand(Expr operand, SqlType type) {
+        if (operand.type().equals(SqlType.OID) && type.kind().isInteger()) {
+            return operand;
+        }
         return Coercer.isUnknown(operand) ? coercer.resolveLike(operand, type) : coercer.coerce(operand, type);
     }
 }

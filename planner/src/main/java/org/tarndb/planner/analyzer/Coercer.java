@@ -67,6 +67,16 @@ public final class Coercer {
         return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
     }
 
+    /** Converts the integers among compared values to OIDs if one value is an OID, so that negative ones wrap around. */
+    List<Expr> matchOids(List<Expr> values) {
+        if (!Exprs.types(values).contains(SqlType.OID)) {
+            return values;
+        }
+        return values.stream()
+                .map(value -> value.type().kind().isInteger() ? coerce(value, SqlType.OID) : value)
+                .toList();
+    }
+
     public List<Expr> coerce(List<Expr> exprs, List<SqlType> types) {
         return IntStream.range(0, exprs.size())
                 .mapToObj(i -> coerce(exprs.get(i), types.get(i)))

@@ -194,7 +194,8 @@ final class ComparisonBinder {
             all.replaceAll(value ->
                     Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.REAL));
         }
-        return reuse(all.get(0), operand -> new InSet(operand, all.subList(1, all.size())));
+        List<Expr> values = context.coercer().matchOids(all);
+        return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
 
     /** Binds {@code (a, b) IN ((1, 2), (3, 4))}, adding the implied {@code a IN (1, 3)} so that an index can be used. */

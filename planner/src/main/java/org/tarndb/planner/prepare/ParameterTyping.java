@@ -16,12 +16,14 @@ import org.tarndb.storage.type.TypeKind;
  *
  * <p>A plan converts each parameter to an inferred type, which must not change the result. For example, 5.5 must not be
  * rounded before it is compared with an INTEGER column. Strings and untyped NULLs fit any type, like untyped literals.
+ * Where a string could be a text array or its element, as in {@code tags || ?}, it is the element, as with pgjdbc.
  */
 public final class ParameterTyping {
     private static final Set<ErrorCode> TYPE_ERRORS = EnumSet.of(
             ErrorCode.UNDEFINED_FUNCTION,
             ErrorCode.AMBIGUOUS_FUNCTION,
             ErrorCode.DATATYPE_MISMATCH,
+            ErrorCode.WRONG_OBJECT_TYPE,
             ErrorCode.INDETERMINATE_DATATYPE);
 
     private ParameterTyping() {}
@@ -50,6 +52,13 @@ public final class ParameterTyping {
         return types;
     }
 
+    /** Returns the types to try if {@code types} are invalid, in which strings are untyped again. */
+    public static List<@Nullable SqlType> withoutStrings(List<@Nullable SqlType> types) {
+        List<@Nullable SqlType> others = new ArrayList<>(types);
+        others.replaceAll(type -> type != null && type.kind().isCharacter() ? null : type);
+        return others;
+    }
+
     /** Returns the types of all values, including strings, for calls such as {@code to_jsonb(?)} that imply no type. */
     public static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();
@@ -71,7 +80,8 @@ public final class ParameterTyping {
         if (from == to) {
             return to != TypeKind.ARRAY || fits(actual.element(), expected.element());
         }
-        return from.isCharacter()
+        return (from.isCharacter()
+                        && !(to == TypeKind.ARRAY && expected.element().kind().isCharacter()))
                 || from == TypeKind.UNKNOWN
                 || (from.isInteger() && to.isInteger() && from.compareTo(to) < 0);
     }

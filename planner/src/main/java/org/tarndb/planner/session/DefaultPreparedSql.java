@@ -121,21 +121,32 @@ final class DefaultPreparedSql implements PreparedSql {
     DefaultPreparedSql forValues(Parameters values, Cancellation cancellation) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
         if (retyped == null || !retypedFor.equals(types)) {
-            try {
-                retyped = session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
-            } catch (TarnException e) {
-                if (!ParameterTyping.isTypeError(e)) {
-                    throw e;
-                }
-                retyped = isTyped()
-                        ? this
-                        : session.prepare(
-                                session.engine().withParameterTypes(parsed, ParameterTyping.declaredTypes(values)),
-                                cancellation);
+            retyped = tryTypes(types, cancellation);
+            List<@Nullable SqlType> others = ParameterTyping.withoutStrings(types);
+            if (retyped == null && !others.equals(types)) {
+                retyped = tryTypes(others, cancellation);
+            }
+            if (retyped == null) {
+                retyped = isTyped() ? this : withTypes(ParameterTyping.declaredTypes(values), cancellation);
             }
             retypedFor = types;
         }
         return retyped;
+    }
+
+    private @Nullable DefaultPreparedSql tryTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
+        try {
+            return withTypes(types, cancellation);
+        } catch (TarnException e) {
+            if (!ParameterTyping.isTypeError(e)) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    private DefaultPreparedSql withTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
+        return session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
     }
 
     /** Resolves the statement's names again if the session's search path has changed. */

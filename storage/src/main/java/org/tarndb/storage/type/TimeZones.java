@@ -43,6 +43,16 @@ public final class TimeZones {
             Map.entry("Europe/Dublin", table("+01 ist")),
             Map.entry("Europe/Moscow", table("+03:31:19 mst")));
 
+    /** The abbreviations that had another meaning in a region, before 1970 or while its standard offset was different. */
+    private static final Map<String, List<String>> REDEFINED_ABBREVIATIONS = Map.of(
+            "Africa/Johannesburg", List.of("sast"),
+            "America/St_Johns", List.of("nst", "ndt"),
+            "Asia/Pyongyang", List.of("kst"),
+            "Asia/Seoul", List.of("kst"),
+            "Europe/Dublin", List.of("ist"),
+            "Pacific/Auckland", List.of("nzst"),
+            "Pacific/Honolulu", List.of("hst"));
+
     /** The abbreviations that the tz database uses today. It names all other offsets by their digits. */
     private static final Pattern TZ_ABBREVIATIONS = Pattern.compile(
             "(A[CEKW]?|NZ?|[CEHIMP])[SD]T|[CEW]ES?T|MES?T|[CEW]AT|(B|Ch|J|K|S|SA)ST|GMT|UTC|HKT|PKT|MS[DK]|WI(B|T|TA)");
@@ -123,16 +133,29 @@ public final class TimeZones {
     }
 
     private static @Nullable ZoneId abbreviated(String abbreviation, ZoneId sessionZone, long epochMicros) {
+        ZoneRules rules = sessionZone.getRules();
+        Instant time = Instant.ofEpochSecond(epochMicros / DateTimes.MICROS_PER_SECOND);
+        REDEFINED_ABBREVIATIONS.forEach((region, abbreviations) -> {
+            if (abbreviations.contains(abbreviation)
+                    && ZoneId.of(region).getRules().equals(rules)
+                    && (epochMicros < 0
+                            || !rules.getStandardOffset(time).equals(rules.getStandardOffset(Instant.MAX)))) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "the historical meaning of time zone abbreviation " + Casts.quote(abbreviation)
+                                        + " is not supported")
+                        .withHint("Use the zone's name or a numeric offset.");
+            }
+        });
         for (Map.Entry<String, Map<String, ZoneId>> region : REGIONAL_ABBREVIATIONS.entrySet()) {
             // Comparing the rules also recognizes the other names of a region.
             if (region.getValue().containsKey(abbreviation)
-                    && ZoneId.of(region.getKey()).getRules().equals(sessionZone.getRules())) {
+                    && ZoneId.of(region.getKey()).getRules().equals(rules)) {
                 return region.getValue().get(abbreviation);
             }
         }
         if (abbreviation.equals("msk")) {
             ZoneId moscow = ZoneId.of("Europe/Moscow");
-            Instant time = Instant.ofEpochSecond(epochMicros / DateTimes.MICROS_PER_SECOND);
             if (moscow.getRules().getStandardOffset(time).equals(ZoneOffset.ofHours(4))) {
                 return moscow; // From 2011 to 2014.
             }
@@ -143,7 +166,8 @@ public final class TimeZones {
     /** Returns whether a literal contains an abbreviation whose meaning depends on the session's zone. */
     public static boolean hasRegionalAbbreviation(String text) {
         return Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
-                .anyMatch(word -> REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word)));
+                .anyMatch(word -> REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word))
+                        || REDEFINED_ABBREVIATIONS.values().stream().anyMatch(names -> names.contains(word)));
     }
 
     /**
