@@ -79,6 +79,8 @@ public final class RowWriter {
     private WriteSet.@Nullable Editor bulk;
 
     private @Nullable TableDef bulkTable;
+    /** Null until the statement runs a nested statement. */
+    private @Nullable NestedChanges nested;
 
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
@@ -145,6 +147,22 @@ public final class RowWriter {
             beginBulkInsert(interrupted);
         }
         return result;
+    }
+
+    /** Completes the rows written so far, so that a nested statement sees them. Foreign keys remain pending. */
+    void suspend() {
+        endBulkInsert();
+        reinsertMovedRows();
+        uniqueChecks.run();
+        transaction.advanceReadVersion(view.version());
+        if (nested == null) {
+            nested = new NestedChanges(statement, view.writeSet());
+        }
+    }
+
+    /** Returns whether the statement writes to a table, or has foreign key work pending for it. */
+    boolean uses(long tableId) {
+        return statement.writesTo(tableId) || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
     /** Ends a bulk insert, if there is one, so that other operations can follow. */
@@ -277,11 +295,26 @@ public final class RowWriter {
         }
     }
 
-    /** Returns whether this statement has already written the row with a key. */
+    /** Returns whether this statement or a nested one has already written the row with a key. */
     public boolean isModified(TableDef table, byte[] key) {
         return !sameVersion(
                 transaction.changes().writeSet().changesOf(table.id()).get(key),
                 view.writeSet().changesOf(table.id()).get(key));
+    }
+
+    /** Throws TRIGGERED_DATA_CHANGE if a nested statement, rather than this one, has written the row with a key. */
+    public void requireNoNestedChange(TableDef table, byte[] key) {
+        if (nested != null && isModified(table, key)) {
+            nested.requireOwn(table, key);
+        }
+    }
+
+    /** Skips a row that this statement has changed. Only a locking query also skips one that a nested statement has. */
+    private LockedRow skipModified(TableDef table, byte[] key, LockMode mode) {
+        if (mode == LockMode.WRITE || mode == LockMode.KEY_WRITE) {
+            requireNoNestedChange(table, key);
+        }
+        return new LockedRow(key, null);
     }
 
     /** Deletes the newest version of a row that is locked in the mode {@link LockMode#KEY_WRITE}. */
@@ -300,7 +333,8 @@ public final class RowWriter {
      *
      * @param row the row that the statement's read view returned
      * @return a result that holds the same array {@code row} unless the row has changed
-     * @throws TarnException SERIALIZATION_FAILURE for a changed row at a higher level, or LOCK_NOT_AVAILABLE
+     * @throws TarnException SERIALIZATION_FAILURE for a changed row at a higher level, TRIGGERED_DATA_CHANGE or
+     *     LOCK_NOT_AVAILABLE
      */
     public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         TableDef table = lockTable(planned);
@@ -326,7 +360,7 @@ public final class RowWriter {
         if (own == null) {
             throw RunningStatement.concurrentUpdate(table, key);
         }
-        return new LockedRow(key, null);
+        return skipModified(table, key, mode);
     }
 
     /** Returns whether a changed row is still the same row, with the same keys. */
@@ -361,14 +395,14 @@ public final class RowWriter {
     private LockedRow lockNewestVersion(TableDef table, byte[] oldKey, LockMode mode, LockWait wait, int lockCount) {
         byte[] key = oldKey;
         if (view.writeSet().changesOf(table.id()).get(key) != null) {
-            return new LockedRow(key, null); // No other transaction can have changed it.
+            return skipModified(table, key, mode); // No other transaction can have changed it.
         }
         KeyMoves.Chain moves = statement.keyMoves(LockKey.row(table.id(), key));
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] newKey = moves.follow(LockKey.row(table.id(), key));
             if (newKey == null && isModified(table, key)) {
-                return new LockedRow(key, null);
+                return skipModified(table, key, mode);
             }
             transaction.advanceReadVersion(tip);
             byte[] row = newKey == null ? statement.rowIn(tip, table, key) : null;
@@ -388,6 +422,9 @@ public final class RowWriter {
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         check(table, key, newRow);
         checkKeyLength(table, key.length);
+        if (nested != null) {
+            nested.beforeWrite(table, key, oldRow);
+        }
         lockUniqueKeys(table, key, oldRow, newRow);
         byte[] stamped = transaction.stamp(table, newRow);
         if (bulk == null) {
@@ -432,6 +469,9 @@ public final class RowWriter {
     }
 
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
+        if (nested != null) {
+            nested.beforeWrite(table, key, oldRow);
+        }
         lockUniqueKeys(table, key, oldRow, null);
         statement.putRow(table, key, WriteSet.DELETED);
     }
@@ -507,8 +547,10 @@ public final class RowWriter {
     }
 
     void reinsertMovedRows() {
-        if (movedRows != null) {
-            movedRows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
+        SpillQueue<TableDef> rows = movedRows;
+        if (rows != null) {
+            movedRows = null; // A CHECK constraint may run a nested statement, which calls this method again.
+            rows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
         }
         if (newKeys != null) {
             transaction.addKeyMoves(newKeys);

@@ -1,5 +1,7 @@
 package org.tarndb.txn;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.TransactionState;
 
 /** An opaque point in a transaction that {@link Transaction#rollbackTo} can restore. */
@@ -7,11 +9,13 @@ public final class Savepoint {
     private final Transaction transaction;
     private final TransactionState.Mark mark;
     private final int lockCount;
+    private final @Nullable StatementFrame frame;
 
     Savepoint(Transaction transaction, TransactionState.Mark mark, int lockCount) {
         this.transaction = transaction;
         this.mark = mark;
         this.lockCount = lockCount;
+        this.frame = transaction.state().frame();
     }
 
     /** Estimates the heap size of the changes that this savepoint retains, but a later one has overwritten or spilled. */
@@ -19,8 +23,9 @@ public final class Savepoint {
         return mark.changes().writeSet().bytesNotIn(later.mark.changes().writeSet());
     }
 
-    Transaction transaction() {
-        return transaction;
+    /** Returns whether the savepoint belongs to a transaction and to the statement, if any, that it is running. */
+    boolean isValidIn(Transaction other) {
+        return other == transaction && other.state().frame() == frame;
     }
 
     TransactionState.Mark mark() {

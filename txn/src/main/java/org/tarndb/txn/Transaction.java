@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -18,6 +19,7 @@ import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
@@ -27,6 +29,9 @@ import org.tarndb.txn.view.ReadView;
 /**
  * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only
  * that statement. Not thread-safe.
+ *
+ * <p>The body of a statement may call {@link #execute}, {@link #queryView} and {@link #savepoint} for nested statements.
+ * These methods first complete the rows that the outer statement has written, which can fail like that statement.
  */
 public final class Transaction {
     private final TransactionContext context;
@@ -38,6 +43,10 @@ public final class Transaction {
     private boolean journalsOutcome;
     private boolean writing;
     private boolean active = true;
+    /** The current attempt of the innermost statement, or null between statements. */
+    private @Nullable StatementScope running;
+    /** An error of class 40. The rollback waits until the outermost statement has ended. */
+    private @Nullable TarnException fatalError;
 
     Transaction(TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
@@ -96,9 +105,13 @@ public final class Transaction {
         return durability;
     }
 
-    /** Returns whether the transaction has neither committed nor rolled back. */
+    /** Returns whether the transaction has neither committed nor failed nor rolled back. */
     public boolean isActive() {
-        return active;
+        return active && fatalError == null;
+    }
+
+    public boolean isRunningStatement() {
+        return state.frame() != null;
     }
 
     /** Overrides the database's lock timeout for later statements. Zero restores it. */
@@ -125,7 +138,8 @@ public final class Transaction {
             return state.viewOf(state.versionToRead());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SCHEMA_CHANGED) {
-                rollback(); // The catalog changes conflict with a commit, so no later statement could be planned.
+                // The catalog changes conflict with a commit, so no later statement could be planned.
+                throw rollBackIfFatal(e);
             }
             throw e;
         }
@@ -138,7 +152,7 @@ public final class Transaction {
      * @throws TarnException DEPENDENCY_ROLLED_BACK, LOCK_TIMEOUT, INTERRUPTED or the cancellation error
      */
     public ReadView queryView(Cancellation cancellation) {
-        requireActive();
+        suspendOuterStatement();
         try {
             awaitDependencies(cancellation);
         } catch (TarnException e) {
@@ -166,55 +180,83 @@ public final class Transaction {
      */
     public <R> R execute(String description, Cancellation cancellation, StatementBody<R> body) {
         requireWritable();
-        state.beginStatement(description, cancellation);
-        TransactionState.Mark before = state.mark();
-
+        suspendOuterStatement();
+        StatementScope outer = running;
+        StatementFrame frame = state.beginStatement(description, cancellation, false);
         boolean done = false;
         try {
-            R result = runWithRestarts(cancellation, body, before);
+            R result = runWithRestarts(cancellation, body, frame);
             done = true;
             return result;
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         } finally {
-            if (!done && active) {
-                state.restore(before);
-            }
-            state.endStatement();
+            endStatement(frame, outer, done);
         }
     }
 
-    /** Rolls back if the error is of SQLSTATE class 40, and returns the error. */
+    private void suspendOuterStatement() {
+        requireActive();
+        if (running != null) {
+            Objects.requireNonNull(state.frame()).suspend(running.rows()::uses);
+            running.rows().suspend();
+        }
+    }
+
+    private void endStatement(StatementFrame frame, @Nullable StatementScope outer, boolean succeeded) {
+        if (!succeeded && active) {
+            state.restore(frame);
+        }
+        running = outer;
+        state.endStatement(frame);
+        if (fatalError != null && !isRunningStatement()) {
+            rollback();
+        }
+    }
+
+    /** Fails the transaction if the error is of SQLSTATE class 40, and returns the error. */
     private TarnException rollBackIfFatal(TarnException error) {
         if (error.code().sqlState().startsWith("40")) {
-            rollback();
+            fatalError = error;
+            if (!isRunningStatement()) {
+                rollback();
+            }
         }
         return error;
     }
 
     /**
      * Continues a locking query whose {@link #execute} has returned, and waits until the rows that it has read are
-     * confirmed. The action may lock rows in the query's scope, but must not write.
+     * confirmed. The action may lock rows in the query's scope, but must not write in it.
      */
     public <R> R resume(String description, StatementScope scope, Supplier<R> action) {
-        requireActive();
-        state.owner().setStatement(description);
+        suspendOuterStatement();
+        StatementScope outer = running;
+        StatementFrame frame = state.beginStatement(description, Cancellation.never(), true);
+        running = scope;
+        boolean done = false;
         try {
             R result = action.get();
+            requireActive();
             scope.awaitReadsConfirmed();
+            done = true;
             return result;
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
+        } finally {
+            endStatement(frame, outer, done);
         }
     }
 
     /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */
-    private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, TransactionState.Mark before) {
+    private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, StatementFrame before) {
+        long sideEffects = state.sideEffects();
         DatabaseVersion version = state.versionForAttempt(false);
         while (true) {
             state.abortSignal().throwIfCancelled();
             cancellation.throwIfCancelled();
             StatementScope scope = new StatementScope(state, version, cancellation);
+            running = scope;
             try {
                 R result = attempt(body, scope, version, before);
                 state.advanceReadVersion(version);
@@ -228,6 +270,12 @@ public final class Transaction {
                 }
                 throw e;
             } catch (StatementRestart e) {
+                if (before.hasRunNestedStatement() && state.sideEffects() != sideEffects) {
+                    throw new TarnException(
+                                    ErrorCode.OBJECT_IN_USE,
+                                    "could not complete the statement due to a concurrent change")
+                            .withHint("Retry the statement.");
+                }
                 state.restore(before);
                 DatabaseVersion failed = version;
                 version = state.versionForAttempt(true);
@@ -244,6 +292,7 @@ public final class Transaction {
             StatementBody<R> body, StatementScope scope, DatabaseVersion version, TransactionState.Mark before) {
         try {
             R result = body.run(scope);
+            requireActive(); // The body may have caught the fatal error of a nested statement.
             scope.rows().finish();
             if (hasDdlSince(before)) {
                 state.protectDdl();
@@ -270,16 +319,18 @@ public final class Transaction {
         state.onSideEffect();
     }
 
+    /** Sets a savepoint. One that a running statement sets is valid only until that statement writes again or ends. */
     public Savepoint savepoint() {
-        requireActive();
+        suspendOuterStatement();
         return new Savepoint(this, state.mark(), state.owner().heldCount());
     }
 
     /** Undoes the changes and releases the locks since the savepoint. Later savepoints must not be used again. */
     public void rollbackTo(Savepoint savepoint) {
         requireActive();
-        if (savepoint.transaction() != this) {
-            throw new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction");
+        if (!savepoint.isValidIn(this)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction or statement");
         }
         state.restore(savepoint.mark());
         state.releaseLocksAfter(savepoint.lockCount());
@@ -294,6 +345,9 @@ public final class Transaction {
      */
     public void commit() {
         requireActive();
+        if (isRunningStatement()) {
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
+        }
         LongAdder outcome = context.aborts;
         try {
             Changes changes = state.changes();
@@ -432,6 +486,9 @@ public final class Transaction {
     private void requireActive() {
         if (!active) {
             throw new TarnException(ErrorCode.NO_ACTIVE_TRANSACTION, "transaction has already ended");
+        }
+        if (fatalError != null) {
+            throw fatalError;
         }
     }
 

@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.Command;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -53,7 +57,7 @@ public final class DoBlockCompiler {
     /** Errors that end the session, transaction or statement, or that PostgreSQL would not have raised. */
     private static final Set<String> UNHANDLED_CLASSES = Set.of("08", "0A", "40", "57", "XX");
 
-    private record Handler(List<String> statePrefixes, Consumer<SessionControl> body) {
+    private record Handler(List<String> statePrefixes, Consumer<NestedStatements> body) {
         boolean catches(String state) {
             return !UNHANDLED_CLASSES.contains(state.substring(0, 2))
                     && statePrefixes.stream().anyMatch(state::startsWith);
@@ -71,18 +75,18 @@ public final class DoBlockCompiler {
                 .toList();
     }
 
-    /** Returns a stateless action. Throws FEATURE_NOT_SUPPORTED for any other PL/pgSQL. */
-    public static Consumer<SessionControl> compile(String code) {
-        DoBlockCompiler compiler = new DoBlockCompiler(code);
+    /** Plans a DO statement. Throws FEATURE_NOT_SUPPORTED for any other PL/pgSQL. */
+    public static CommandPlan compile(DoBlock node) {
+        DoBlockCompiler compiler = new DoBlockCompiler(node.code());
         compiler.expect("BEGIN");
-        Consumer<SessionControl> block = compiler.block(0);
+        Consumer<NestedStatements> block = compiler.block(0);
         compiler.accept(";");
         compiler.expect("");
-        return session -> session.atomically(() -> block.accept(session));
+        return Command.of(session -> block.accept(session.context().statements()));
     }
 
-    private Consumer<SessionControl> block(int depth) {
-        Consumer<SessionControl> body = statements(depth);
+    private Consumer<NestedStatements> block(int depth) {
+        Consumer<NestedStatements> body = statements(depth);
         List<Handler> handlers = new ArrayList<>();
         if (accept("EXCEPTION")) {
             while (accept("WHEN")) {
@@ -90,18 +94,16 @@ public final class DoBlockCompiler {
             }
         }
         expect("END");
-        return session -> {
-            try {
-                session.atomically(() -> body.accept(session));
-            } catch (TarnException e) {
-                handlers.stream()
-                        .filter(handler -> handler.catches(e.code().sqlState()))
-                        .findFirst()
-                        .orElseThrow(() -> e)
-                        .body
-                        .accept(session);
-            }
-        };
+        return handlers.isEmpty()
+                ? body
+                : nested -> nested.atomically(
+                        () -> body.accept(nested),
+                        error -> handlers.stream()
+                                .filter(handler -> handler.catches(error.code().sqlState()))
+                                .findFirst()
+                                .orElseThrow(() -> error)
+                                .body
+                                .accept(nested));
     }
 
     private List<String> conditions() {
@@ -124,41 +126,41 @@ public final class DoBlockCompiler {
         return prefixes;
     }
 
-    private Consumer<SessionControl> statements(int depth) {
+    private Consumer<NestedStatements> statements(int depth) {
         if (depth > MAX_NESTING) {
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "DO block is nested too deeply");
         }
-        List<Consumer<SessionControl>> steps = new ArrayList<>();
+        List<Consumer<NestedStatements>> steps = new ArrayList<>();
         while (!TERMINATORS.contains(peek())) {
             steps.add(statement(depth + 1));
             expect(";");
         }
-        return session -> steps.forEach(step -> step.accept(session));
+        return nested -> steps.forEach(step -> step.accept(nested));
     }
 
-    private Consumer<SessionControl> statement(int depth) {
+    private Consumer<NestedStatements> statement(int depth) {
         if (accept("NULL")) {
-            return session -> {};
+            return nested -> {};
         }
         if (accept("BEGIN")) {
             return block(depth);
         }
         if (accept("IF")) {
-            Consumer<SessionControl> conditional = conditional(depth);
+            Consumer<NestedStatements> conditional = conditional(depth);
             expect("END");
             expect("IF");
             return conditional;
         }
         if (accept("PERFORM")) {
             String query = "SELECT " + textUntil(";");
-            return session -> hasRows(session, query);
+            return nested -> hasRows(nested, query);
         }
         if (!SQL_COMMANDS.contains(peek())) {
             throw unexpected();
         }
         String sql = textUntil(";");
-        return session -> {
-            try (Rows rows = session.execute(sql)) {
+        return nested -> {
+            try (Rows rows = nested.execute(sql, new Parameters(0)).rows()) {
                 if (rows != null) {
                     throw new TarnException(ErrorCode.SYNTAX_ERROR, "query has no destination for result data");
                 }
@@ -166,19 +168,19 @@ public final class DoBlockCompiler {
         };
     }
 
-    private Consumer<SessionControl> conditional(int depth) {
+    private Consumer<NestedStatements> conditional(int depth) {
         String query = "SELECT 1 WHERE (SELECT " + textUntil("THEN") + ")";
         expect("THEN");
-        Consumer<SessionControl> then = statements(depth);
-        Consumer<SessionControl> otherwise =
-                accept("ELSIF") ? conditional(depth + 1) : accept("ELSE") ? statements(depth) : session -> {};
-        return session -> (hasRows(session, query) ? then : otherwise).accept(session);
+        Consumer<NestedStatements> then = statements(depth);
+        Consumer<NestedStatements> otherwise =
+                accept("ELSIF") ? conditional(depth + 1) : accept("ELSE") ? statements(depth) : nested -> {};
+        return nested -> (hasRows(nested, query) ? then : otherwise).accept(nested);
     }
 
     /** Reads all rows, so that the query has all of its side effects. */
-    private static boolean hasRows(SessionControl session, String query) {
+    private static boolean hasRows(NestedStatements nested, String query) {
         boolean found = false;
-        try (Rows rows = session.execute(query)) {
+        try (Rows rows = nested.execute(query, new Parameters(0)).rows()) {
             while (rows != null && rows.next()) {
                 found = true;
             }

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
@@ -182,6 +184,13 @@ public final class ExecutionContext implements PooledContext {
     @Override
     public SessionInfo session() {
         return session;
+    }
+
+    @Override
+    public NestedStatements statements() {
+        return versions instanceof EvaluationContext statement
+                ? statement.statements()
+                : PooledContext.super.statements();
     }
 
     @Override

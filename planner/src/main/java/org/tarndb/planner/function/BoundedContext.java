@@ -48,6 +48,11 @@ public final class BoundedContext implements EvaluationContext {
     }
 
     @Override
+    public NestedStatements statements() {
+        return parent.statements();
+    }
+
+    @Override
     public Entropy entropy() {
         return parent.entropy();
     }

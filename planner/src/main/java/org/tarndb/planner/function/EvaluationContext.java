@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** The per-execution state available to expressions. Not thread-safe. */
@@ -30,6 +32,11 @@ public interface EvaluationContext {
      */
     @Nullable
     Object correlation(int correlationId, int index);
+
+    /** Returns the means to run statements inside the current one. Throws FEATURE_NOT_SUPPORTED without a session. */
+    default NestedStatements statements() {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot execute a statement in this context");
+    }
 
     /** Accounts for the memory of a value that an expression has computed. Throws OUT_OF_MEMORY if the pool is full. */
     default void onComputed(SqlType type, Object value) {}

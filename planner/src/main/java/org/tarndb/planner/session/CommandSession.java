@@ -8,8 +8,6 @@ import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
 import org.tarndb.planner.api.IndexBuildProgress;
-import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.BuildListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -85,7 +83,9 @@ final class CommandSession implements SessionControl {
 
     @Override
     public ReadView view() {
-        return authorized(session.view());
+        ReadView view = authorized(session.view());
+        context.setView(view);
+        return view;
     }
 
     /** Authorizes the command again, because its names may denote other objects in each catalog that it reads. */
@@ -101,7 +101,8 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void write(Consumer<StatementScope> body) {
-        session.run(Passwords.redact(parsed.sql()), context.cancellation(), scope -> {
+        session.executor().write(Passwords.redact(parsed.sql()), context.cancellation(), scope -> {
+            context.setView(scope.view());
             if (session.identity().isAdministrator()) {
                 body.accept(scope);
             } else {
@@ -155,6 +156,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void begin(TransactionModes modes) {
+        session.executor().requireNotNested();
         session.requireAccessMode(modes.readOnly());
         session.transaction().begin(isolation(modes), modes.readOnly());
         setNextDurability(modes);
@@ -167,35 +169,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public StatementPlan lockedPlan(StatementScope scope) {
-        return session.lockedPlan(prepared, scope, context);
-    }
-
-    @Override
-    public void atomically(Runnable action) {
-        if (!session.transaction().commitsEachStatement()) {
-            SessionSettings.Snapshot settings = session.settings().snapshot();
-            try {
-                session.transaction().inSubtransaction(action);
-            } catch (RuntimeException e) {
-                session.settings().rollbackTo(settings);
-                throw e;
-            }
-            return;
-        }
-        boolean succeeded = false;
-        session.transaction().beginScript();
-        try {
-            action.run();
-            succeeded = true;
-        } finally {
-            session.endScript(succeeded);
-        }
-    }
-
-    @Override
-    public @Nullable Rows execute(String statement) {
-        return session.execute(session.prepare(statement, 0, cancellation()), new Parameters(0), 0, cancellation())
-                .rows();
+        return session.executor().lockedPlan(prepared, scope, context);
     }
 
     @Override
@@ -215,11 +189,13 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void rollbackTo(String savepoint) {
+        session.executor().requireNotNested();
         session.rollbackTo(session.transaction().savepoint(savepoint));
     }
 
     @Override
     public void release(String savepoint) {
+        session.executor().requireNotNested();
         session.release(session.transaction().savepoint(savepoint));
     }
 

@@ -95,17 +95,19 @@ final class DefaultNamedStatement implements NamedStatement {
     }
 
     /** Executes the statement. The caller applies the statement timeout. */
-    Result execute(Parameters arguments, Cancellation cancellation) {
+    Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
         if (prepared == null) {
             return Result.ofCount(0);
         }
         int used = prepared.parameterTypes().size();
         return prepared.session()
+                .executor()
                 .execute(
                         prepared,
                         used == arguments.count() ? arguments : arguments.slice(0, used),
-                        DefaultSession.NO_TIMEOUT,
-                        cancellation);
+                        StatementExecutor.NO_TIMEOUT,
+                        cancellation,
+                        onDemand);
     }
 
     /** Returns the command tag without its row count. */

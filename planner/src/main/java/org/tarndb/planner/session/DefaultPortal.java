@@ -114,19 +114,13 @@ final class DefaultPortal implements Portal {
     private Result execute(boolean onDemand) {
         DefaultPreparedSql prepared = statement.prepared();
         // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
-        if (!onDemand
-                || prepared == null
-                || prepared.planned().plan() instanceof CommandPlan
-                || lifetime != Lifetime.UNTIL_TRANSACTION_END
-                || prepared.session().transaction().commitsEachStatement()) {
-            return statement.execute(parameters, cancellation);
-        }
-        prepared.session().setFetchesOnDemand(true);
-        try {
-            return statement.execute(parameters, cancellation);
-        } finally {
-            prepared.session().setFetchesOnDemand(false);
-        }
+        return statement.execute(
+                parameters,
+                cancellation,
+                onDemand
+                        && prepared != null
+                        && lifetime == Lifetime.UNTIL_TRANSACTION_END
+                        && !prepared.session().transaction().commitsEachStatement());
     }
 
     /** Completes the portal with a command tag, without executing its statement. */

@@ -71,7 +71,8 @@ final class DefaultPreparedSql implements PreparedSql {
             ParsedStatement parsed,
             List<@Nullable SqlType> declared,
             Cancellation cancellation) {
-        return session.prepare(
+        return session.preparer()
+                .prepare(
                         declared.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, declared),
                         cancellation)
                 .fixTypes(cancellation);
@@ -146,7 +147,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     private DefaultPreparedSql withTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
-        return session.prepare(session.engine().withParameterTypes(parsed, types), cancellation);
+        return session.preparer().prepare(session.engine().withParameterTypes(parsed, types), cancellation);
     }
 
     /** Resolves the statement's names again if the session's search path has changed. */
@@ -158,7 +159,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the statement's names may now denote other objects. */
     boolean isStale() {
-        return planned.catalog() != session.planningView(parsed).catalog()
+        return planned.catalog() != session.preparer().planningView(parsed).catalog()
                 || !session.searchPath().equals(parsed.path());
     }
 
@@ -167,7 +168,7 @@ final class DefaultPreparedSql implements PreparedSql {
         DefaultPreparedSql fresh = fixedTypes
                 ? withFixedTypes(
                         session, reparsed, literals == null ? parsed.parameterTypes() : List.of(), cancellation)
-                : session.prepare(reparsed, cancellation);
+                : session.preparer().prepare(reparsed, cancellation);
         setPlanned(fresh.parsed, fresh.planned);
         retyped = null;
     }

@@ -340,7 +340,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public void setBinaryCopy(@Nullable BinaryCopyStream stream) {
-        session.setBinaryCopy(stream);
+        session.executor().binaryCopy = stream;
     }
 
     @Override

@@ -54,7 +54,7 @@ final class GenericPlans {
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
         StatementShape shape = StatementShape.of(sql);
         if (shape == null) {
-            return session.prepareCustom(sql, cancellation);
+            return session.preparer().prepareCustom(sql, cancellation);
         }
         Key key = new Key(
                 session.searchPath(),
@@ -66,7 +66,7 @@ final class GenericPlans {
             session.engine().countPlanHit();
             return instance;
         }
-        DefaultPreparedSql custom = session.prepareCustom(sql, cancellation);
+        DefaultPreparedSql custom = session.preparer().prepareCustom(sql, cancellation);
         candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, cancellation));
         return custom;
     }
@@ -87,7 +87,10 @@ final class GenericPlans {
             Candidate candidate, DefaultSession session, String sql, List<Object> values) {
         ParsedStatement parsed = candidate.parsed();
         PlannedStatement planned = candidate.planned();
-        if (parsed == null || planned == null || candidate.matches() < REQUIRED_MATCHES || !session.canUse(planned)) {
+        if (parsed == null
+                || planned == null
+                || candidate.matches() < REQUIRED_MATCHES
+                || !session.preparer().canUse(planned)) {
             return null;
         }
         Parameters literals = new Parameters(values.size());
@@ -129,7 +132,7 @@ final class GenericPlans {
         try {
             ParsedStatement parsed =
                     engine.withParameterTypes(engine.parse(key.text(), key.path(), cancellation), key.types());
-            PlannedStatement planned = custom.session().plan(parsed, cancellation);
+            PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
             StatementPlan plan = planned.plan();
             boolean same = plan.parameterTypes().size() == key.types().size()
                     && describe(plan).equals(describe(custom.planned().plan()));

@@ -123,7 +123,7 @@ final class SessionCommands {
             DefaultNamedStatement arguments = prepare(
                     Select.of(node.arguments(), List.of(), null, node.name().position()), List.of(), cancellation);
             try (Rows row = Objects.requireNonNull(
-                    arguments.execute(new Parameters(0), cancellation).rows())) {
+                    arguments.execute(new Parameters(0), cancellation, false).rows())) {
                 boolean found = row.next();
                 for (int i = 0; found && i < types.size(); i++) {
                     values.set(
@@ -133,7 +133,7 @@ final class SessionCommands {
                 }
             }
         }
-        return statement.execute(values, cancellation);
+        return statement.execute(values, cancellation, false);
     }
 
     /** Prevents cycles, which the protocol could create by naming an EXECUTE or FETCH. */

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -64,9 +66,11 @@ final class SessionTransaction {
     private @Nullable Transaction open;
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
     private @Nullable Transaction implicit;
+    /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
+    private @Nullable Transaction reader;
 
     private @Nullable Instant startTime;
-    /** Whether a string of several statements is running, which suspends auto-commit. */
+    /** Whether auto-commit is suspended for a string of several statements, or a statement with nested ones. */
     private boolean inScript;
 
     private boolean inBlock;
@@ -129,6 +133,12 @@ final class SessionTransaction {
 
     void beginScript() {
         inScript = true;
+    }
+
+    /** Suspends auto-commit like {@link #beginScript}, and keeps the transaction of the running statement open. */
+    void beginScriptInStatement() {
+        inScript = true;
+        open = implicit != null ? implicit : reader;
     }
 
     void endScript() {
@@ -366,6 +376,20 @@ final class SessionTransaction {
         return commitsEachStatement() ? database.confirmed() : current().queryView(cancellation);
     }
 
+    /** Runs an auto-commit query on a read snapshot that its nested statements can continue with. */
+    Result withSnapshot(Cancellation cancellation, Function<ReadView, Result> query) {
+        Transaction transaction = beginNew();
+        reader = transaction;
+        try {
+            return query.apply(transaction.queryView(cancellation));
+        } finally {
+            reader = null;
+            if (transaction != open) {
+                transaction.rollback();
+            }
+        }
+    }
+
     /**
      * Returns the open transaction, starting one if necessary.
      *
@@ -390,6 +414,10 @@ final class SessionTransaction {
         Transaction transaction = beginNew();
         implicit = transaction;
         return transaction;
+    }
+
+    boolean hasImplicitTransaction() {
+        return implicit != null || reader != null;
     }
 
     void endStatement() {
@@ -561,22 +589,6 @@ final class SessionTransaction {
             throw new TarnException(
                             ErrorCode.NO_ACTIVE_TRANSACTION, "savepoints can only be used in transaction blocks")
                     .withHint("Use BEGIN or disable auto-commit.");
-        }
-    }
-
-    /** Runs an action in the open transaction, and undoes its changes and locks if it fails. */
-    void inSubtransaction(Runnable action) {
-        Transaction transaction = current();
-        Savepoint start = transaction.savepoint();
-        int lockCount = locks.transactionLockCount();
-        try {
-            action.run();
-        } catch (RuntimeException | Error e) {
-            if (transaction.isActive()) {
-                transaction.rollbackTo(start);
-                locks.releaseTransactionLocksAfter(lockCount);
-            }
-            throw e;
         }
     }
 

@@ -184,7 +184,7 @@ public final class SqlEngine implements AutoCloseable {
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
         ParsedStatement cached = cache.get(session.searchPath(), sql, List.of());
         return cached != null
-                ? session.prepare(cached, cancellation)
+                ? session.preparer().prepare(cached, cancellation)
                 : genericPlans.prepare(session, sql, cancellation);
     }
 

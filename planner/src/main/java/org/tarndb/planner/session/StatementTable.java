@@ -189,7 +189,7 @@ final class StatementTable {
                         node,
                         planner.parsed().path(),
                         planner.session().engine().database()));
-        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(node -> Command.of(DoBlockCompiler.compile(node.code()))));
+        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(DoBlockCompiler::compile));
     }
 
     private static void transactions() {

@@ -26,6 +26,7 @@ final class PostgresConnections implements AutoCloseable {
 
     PostgresConnections() {
         outcome("DROP SCHEMA IF EXISTS schedule CASCADE; CREATE SCHEMA schedule");
+        outcome(NestingFunctions.PLPGSQL);
     }
 
     private static Connection connect() {

@@ -175,6 +175,13 @@ public final class ForeignKeyEnforcer {
         }
     }
 
+    /** Returns whether a check or an action of the statement involves a table. */
+    public boolean involves(long tableId) {
+        return lockedMappings.values().stream()
+                .anyMatch(mapping -> mapping.referencing().id() == tableId
+                        || mapping.referenced().id() == tableId);
+    }
+
     /** Runs one round of actions, which may queue more. Returns false if none were pending. */
     public boolean runActions() {
         return actions.runRound();

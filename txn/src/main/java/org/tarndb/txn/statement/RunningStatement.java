@@ -132,6 +132,11 @@ public final class RunningStatement {
         return current;
     }
 
+    /** Returns whether {@link #lockForWriting(TableDef)} has accepted a table. */
+    public boolean writesTo(long tableId) {
+        return Arrays.stream(lockedTables).anyMatch(table -> table.id() == tableId);
+    }
+
     /** Returns whether every enum label of a table still denotes the same value. */
     private static boolean keepsLabels(TableDef planned, TableDef current) {
         for (int i = 0; i < planned.columns().size(); i++) {
@@ -304,6 +309,12 @@ public final class RunningStatement {
      * It then releases its locks for the rest of the wait and restarts, so that it does not stall those writers (S2).
      */
     private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
+        StatementFrame frame = transaction.frame();
+        if (mode == LockMode.ACCESS_EXCLUSIVE && frame != null && frame.isUsedByOuter(key.objectId())) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE,
+                    "cannot alter a table that is being used by active queries in this session");
+        }
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -14,6 +15,7 @@ import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
@@ -53,18 +55,13 @@ public final class TransactionState extends ActiveTransaction {
     private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
     private Changes changes = Changes.NONE;
-    /** The changes at the start of the running statement, which stay on the heap until it ends. */
-    private Changes changesBefore = Changes.NONE;
-
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
-    private long statementNumber = -1;
-    private Cancellation statementCancellation = Cancellation.never();
-    private @Nullable SortFiles statementFiles;
-    /** The number of locks at the start of the running statement, or -1 between statements. */
-    private int statementLockCount = -1;
-    /** The number of times that the running statement has acquired a lock that excludes writers. */
-    private int statementExclusions;
+    private long statementCount;
+    /** The innermost running statement, or null between statements. */
+    private @Nullable StatementFrame frame;
+
+    private @Nullable SortFiles commitFiles;
 
     private @Nullable DatabaseVersion snapshot;
     /** Null unless the transaction is serializable and may write. */
@@ -77,9 +74,6 @@ public final class TransactionState extends ActiveTransaction {
     private @Nullable DatabaseVersion minimumVersion;
     /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
     private @Nullable Catalog firstCatalog;
-
-    /** Whether the running statement has taken the read snapshot, so that no result depends on it yet. */
-    private boolean ownsSnapshot;
     /** The tables that this transaction has altered, and whose newest rows are missing from its read snapshot. */
     private Set<Long> staleTables = Set.of();
     /** The tables whose writers this transaction has excluded. */
@@ -92,8 +86,6 @@ public final class TransactionState extends ActiveTransaction {
     private long sideEffects;
     /** The key moves since the read snapshot. */
     private KeyMoves.@Nullable Reader snapshotMoves;
-
-    private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
 
     private final ChangedCatalog readCatalog = new ChangedCatalog();
     private final ChangedCatalog tipCatalog = new ChangedCatalog();
@@ -112,7 +104,13 @@ public final class TransactionState extends ActiveTransaction {
         this.readOnly = readOnly;
         this.evaluator = evaluator;
         this.memory = new TransactionMemory(context.memory);
-        this.writeSetIndexes = new WriteSetIndexes(context.sorts, () -> statementCancellation.throwIfCancelled());
+        this.writeSetIndexes = new WriteSetIndexes(context.sorts, this::throwIfStatementCancelled);
+    }
+
+    private void throwIfStatementCancelled() {
+        if (frame != null) {
+            frame.cancellation.throwIfCancelled();
+        }
     }
 
     public IsolationLevel isolation() {
@@ -192,12 +190,13 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */
     public DatabaseVersion versionForAttempt(boolean restart) {
-        keyMovesStart = context.keyMoves.start();
+        Objects.requireNonNull(frame).keyMovesStart = context.keyMoves.start();
         return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
     }
 
     /** Discards the read snapshot if the running statement has taken it, and returns whether it has. */
     boolean discardOwnSnapshot() {
+        boolean ownsSnapshot = frame != null && frame.ownsSnapshot;
         if (ownsSnapshot) {
             discardSnapshot();
         }
@@ -221,32 +220,37 @@ public final class TransactionState extends ActiveTransaction {
             exclusiveTables = new HashSet<>();
         }
         exclusiveTables.add(tableId);
-        statementExclusions++;
+        if (frame != null) {
+            frame.exclusions++;
+        }
     }
 
     int statementExclusions() {
-        return statementExclusions;
+        return frame == null ? 0 : frame.exclusions;
     }
 
-    /** Returns whether a statement is running, as opposed to a commit or a cursor, and has changed no row yet. */
+    /** Returns whether a statement is running, and has neither changed a row nor run a nested statement. */
     boolean canRestartCheaply() {
-        return statementLockCount >= 0 && changes.writeSet() == changesBefore.writeSet();
+        return frame != null
+                && isInStatement()
+                && changes.writeSet() == frame.changes().writeSet()
+                && !frame.hasRunNestedStatement();
     }
 
     boolean hasStatementLocks() {
-        return statementLockCount >= 0 && owner.heldCount() > statementLockCount;
+        return isInStatement() && owner.heldCount() > statementLockCount();
     }
 
     /** Releases the locks of a statement that is about to restart. */
     void releaseStatementLocks() {
-        if (statementLockCount >= 0) {
-            releaseLocksAfter(statementLockCount);
+        if (isInStatement()) {
+            releaseLocksAfter(statementLockCount());
         }
     }
 
     @Nullable
     SoftReference<KeyMoves.Node> keyMovesStart() {
-        return keyMovesStart;
+        return frame == null ? null : frame.keyMovesStart;
     }
 
     /** Returns whether a row of the read snapshot may since have been deleted or given another primary key. */
@@ -358,7 +362,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the memory in use, including overwritten rows, which are retained until the statement ends. */
     private long bytesInStatement(Changes changed) {
-        WriteSet before = changesBefore.writeSet();
+        WriteSet before = frame == null ? WriteSet.EMPTY : frame.retained.writeSet();
         WriteSet now = changed.writeSet();
         long bytesBefore = before.bytes();
         long replaced = bytesBefore == 0 ? 0 : bytesBefore + now.writtenBytes() - before.writtenBytes() - now.bytes();
@@ -410,7 +414,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns a row with a stamp that identifies the transaction and the running statement. */
     public byte[] stamp(TableDef table, byte[] row) {
-        return table.layout().stamp(row, id().epoch(), id().number(), statementNumber);
+        return table.layout().stamp(row, id().epoch(), id().number(), frame == null ? statementCount : frame.number);
     }
 
     @Override
@@ -430,26 +434,41 @@ public final class TransactionState extends ActiveTransaction {
         }
     }
 
-    /** Returns the location for temporary files that are deleted when the statement or the transaction ends. */
+    /** Returns the location for temporary files that are deleted when the running statement or the commit ends. */
     SortFiles statementFiles() {
-        if (statementFiles == null) {
-            statementFiles = context.sorts.files().newGroup(bytes -> {});
+        SortFiles files = frame == null ? commitFiles : frame.files;
+        if (files == null) {
+            files = context.sorts.files().newGroup(bytes -> {});
+            if (frame == null) {
+                commitFiles = files;
+            } else {
+                frame.files = files;
+            }
         }
-        return statementFiles;
-    }
-
-    private void deleteStatementFiles() {
-        if (statementFiles != null) {
-            statementFiles.deleteAll();
-            statementFiles = null;
-        }
+        return files;
     }
 
     /** The state that a failed statement or a rollback to a savepoint restores, apart from locks. */
-    public record Mark(Changes changes, ConstraintModes constraintModes, int keyMoveCount, long keyMoveBytes) {}
+    public static sealed class Mark permits StatementFrame {
+        private final Changes changes;
+        private final ConstraintModes constraintModes;
+        private final int keyMoveCount;
+        private final long keyMoveBytes;
+
+        Mark(TransactionState state) {
+            this.changes = state.changes;
+            this.constraintModes = state.constraintModes;
+            this.keyMoveCount = state.keyMoves.size();
+            this.keyMoveBytes = state.keyMoveBytes;
+        }
+
+        public final Changes changes() {
+            return changes;
+        }
+    }
 
     public Mark mark() {
-        return new Mark(changes, constraintModes, keyMoves.size(), keyMoveBytes);
+        return new Mark(this);
     }
 
     /** Restores an earlier state without adjusting the memory reservation. */
@@ -479,31 +498,42 @@ public final class TransactionState extends ActiveTransaction {
         sideEffects++;
     }
 
-    long sideEffects() {
+    public long sideEffects() {
         return sideEffects;
     }
 
+    /** Returns whether a statement is running, as opposed to a commit or a cursor. */
     boolean isInStatement() {
-        return statementLockCount >= 0;
+        return statementLockCount() >= 0;
     }
 
-    public void beginStatement(String sql, Cancellation cancellation) {
-        statementNumber++;
-        statementCancellation = cancellation;
+    private int statementLockCount() {
+        return frame == null ? -1 : frame.lockCount;
+    }
+
+    /** Returns the innermost running statement or cursor, or null. */
+    public @Nullable StatementFrame frame() {
+        return frame;
+    }
+
+    /** Pushes a frame. Throws STATEMENT_TOO_COMPLEX if the stack is too deep. */
+    public StatementFrame beginStatement(String sql, Cancellation cancellation, boolean isCursor) {
+        frame = new StatementFrame(this, statementCount++, sql, cancellation, isCursor);
         owner.setStatement(sql);
-        changesBefore = changes;
-        ownsSnapshot = snapshot == null;
-        statementLockCount = owner.heldCount();
-        statementExclusions = 0;
+        return frame;
     }
 
-    public void endStatement() {
-        statementCancellation = Cancellation.never();
-        deleteStatementFiles();
-        changesBefore = Changes.NONE;
-        keyMovesStart = null;
-        statementLockCount = -1;
-        trimMemory();
+    /** Pops the innermost frame and deletes its temporary files. */
+    public void endStatement(StatementFrame ended) {
+        frame = ended.outer;
+        if (ended.files != null) {
+            ended.files.deleteAll();
+        }
+        if (ended.outer == null) {
+            trimMemory();
+        } else {
+            owner.setStatement(ended.outer.sql);
+        }
     }
 
     /** Shrinks the memory reservation to the size of the current changes and locks. */
@@ -522,7 +552,9 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Drops the changes and the read snapshot. Memory stays reserved, because a prepared commit still uses it. */
     public void clear() {
-        deleteStatementFiles();
+        if (commitFiles != null) {
+            commitFiles.deleteAll();
+        }
         changes = Changes.NONE;
         minimumVersion = null;
         discardSnapshot();

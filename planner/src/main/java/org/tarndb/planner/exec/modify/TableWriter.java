@@ -129,6 +129,7 @@ public final class TableWriter {
         }
         byte[] updated = encodeUpdated(action, conflict.row());
         if (rows.isModified(table, conflict.key())) {
+            rows.requireNoNestedChange(table, conflict.key());
             return false; // A subquery has run a statement in WITH that changed the row.
         }
         writer.update(conflict, updated);

@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes;
-import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -72,13 +71,6 @@ public interface SessionControl {
 
     /** Returns the statement's plan for the version that a scope reads, after locking the plan's target tables. */
     StatementPlan lockedPlan(StatementScope scope);
-
-    /** Runs an action in a subtransaction, which is rolled back if the action fails. */
-    void atomically(Runnable action);
-
-    /** Executes another statement within {@link #atomically}. Returns its rows, or null if it is not a query. */
-    @Nullable
-    Rows execute(String statement);
 
     void commit();
 

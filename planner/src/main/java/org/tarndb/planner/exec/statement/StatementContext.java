@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
@@ -18,6 +19,7 @@ import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
+import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
@@ -36,6 +38,7 @@ import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.Snapshots;
+import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -62,6 +65,10 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable Writer copyOutput;
     private @Nullable BinaryCopyStream binaryCopy;
     private boolean copyInputTaken;
+    private @Nullable Function<StatementContext, NestedStatements> nesting;
+    private int depth;
+    private boolean inReadOnlyCall;
+    private @Nullable ReadView view;
 
     /**
      * Creates the context of one execution.
@@ -126,6 +133,40 @@ public final class StatementContext implements PooledContext, VersionResolver {
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
         throw TarnException.internal("correlation variable " + correlationId + " is used outside a plan");
+    }
+
+    /** Places this execution on the session's stack, above its caller if it has one. Throws STATEMENT_TOO_COMPLEX. */
+    public void enter(
+            @Nullable StatementContext caller,
+            boolean readOnly,
+            Function<StatementContext, NestedStatements> statements) {
+        nesting = statements;
+        if (caller != null) {
+            depth = caller.depth + 1;
+            statementTime = caller.statementTime();
+            inReadOnlyCall = readOnly || caller.inReadOnlyCall;
+            view = readOnly ? caller.view : null;
+            StackDepth.check(depth);
+        }
+    }
+
+    /** Returns whether this statement or one of its callers is a read-only nested statement. */
+    public boolean isInReadOnlyCall() {
+        return inReadOnlyCall;
+    }
+
+    @Override
+    public NestedStatements statements() {
+        return nesting == null ? PooledContext.super.statements() : nesting.apply(this);
+    }
+
+    /** Returns the data that the statement reads, which its read-only nested statements share, or null if it reads none. */
+    public @Nullable ReadView view() {
+        return view;
+    }
+
+    public void setView(@Nullable ReadView view) {
+        this.view = view;
     }
 
     /** Creates an operator context. */

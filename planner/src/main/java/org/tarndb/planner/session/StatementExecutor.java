@@ -1,0 +1,647 @@
+package org.tarndb.planner.session;
+
+import java.io.Reader;
+import java.io.Writer;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.planner.api.BinaryCopyStream;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.DmlPlan;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
+import org.tarndb.planner.exec.statement.ExportPlan;
+import org.tarndb.planner.exec.statement.LockingPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.Savepoint;
+import org.tarndb.txn.StatementBody;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.statement.StackDepth;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * The part of a session that runs prepared statements. It applies timeouts and auto-commit, and dispatches each
+ * statement by the kind of its plan. Running statements form a stack of {@link StatementContext}s, of which only the
+ * outermost ends the transaction. Not thread-safe.
+ */
+final class StatementExecutor {
+    /** The timeout that also disables {@code statement_timeout}, for callers that apply it themselves. */
+    static final long NO_TIMEOUT = -1;
+
+    /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
+    private static final int MAX_ATTEMPTS = 10;
+
+    private enum Mode {
+        NORMAL,
+        /** A query whose locks and side effects occur only for the fetched rows. */
+        CURSOR,
+        /** A query that reads its caller's read snapshot. */
+        READ_ONLY
+    }
+
+    private final DefaultSession session;
+    private final SqlEngine engine;
+    private final SessionTransaction transaction;
+    private final SessionSettings settings;
+    private final StatementPreparer preparer;
+    private final ExternalAccess access;
+    private final ExternalAccess readOnlyAccess;
+    private final Consumer<String> warnings;
+    private final Function<StatementContext, NestedStatements> nesting = Nested::new;
+
+    // The client's options for its next statements.
+    long maxRows;
+
+    @Nullable
+    Reader copyInput;
+
+    @Nullable
+    Writer copyOutput;
+
+    @Nullable
+    BinaryCopyStream binaryCopy;
+
+    /** The innermost running statement, or null. */
+    private @Nullable StatementContext running;
+    /** The client's running statement. It is null while the client fetches the rows of a streaming query. */
+    private @Nullable StatementContext outermost;
+    /** The number of running statements that a function or a DO block has started. */
+    private int calls;
+
+    private boolean autoCommitSuspended;
+    /** The action that undoes the nested statements of an outermost query or command if it fails. */
+    private @Nullable Runnable undoNested;
+
+    StatementExecutor(DefaultSession session, ExternalAccess access) {
+        this.session = session;
+        this.engine = session.engine();
+        this.transaction = session.transaction();
+        this.settings = session.settings();
+        this.preparer = session.preparer();
+        this.access = access;
+        this.readOnlyAccess = access.asReadOnly();
+        this.warnings = session::warn;
+    }
+
+    Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
+        session.requireOpen();
+        cancellation.throwIfCancelled();
+        Cancellation timed = cancellation.newChild();
+        try (Cancellation.Registration timer =
+                timeoutNanos == 0 ? null : engine.timer().schedule(timed, timeoutNanos)) {
+            return script.execute(session, parameters, timed);
+        }
+    }
+
+    /**
+     * Executes a client's statement, or the one that EXECUTE or a cursor stands for.
+     *
+     * @param onDemand whether locks and side effects occur only for the rows that are fetched
+     */
+    Result execute(
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            long timeoutNanos,
+            Cancellation cancellation,
+            boolean onDemand) {
+        session.requireOpen();
+        cancellation.throwIfCancelled();
+        Mode mode = onDemand ? Mode.CURSOR : Mode.NORMAL;
+        if (running != null && transaction.hasImplicitTransaction()) {
+            suspendAutoCommit(running); // A listener or a COPY stream is using the connection.
+        }
+        long thresholdNanos = running == null ? settings.slowStatementNanos() : -1;
+        return thresholdNanos < 0
+                ? execute(prepared, parameters, limitNanos(timeoutNanos), cancellation, running, mode)
+                : SlowStatementLog.measure(
+                        engine.database(),
+                        prepared.sql(),
+                        thresholdNanos,
+                        () -> execute(prepared, parameters, limitNanos(timeoutNanos), cancellation, null, mode));
+    }
+
+    private Result execute(
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            long limitNanos,
+            Cancellation cancellation,
+            @Nullable StatementContext caller,
+            Mode mode) {
+        try {
+            prepared.followSearchPath(cancellation);
+            requireParameters(prepared, parameters);
+            return limitNanos == 0 || isInstant(prepared)
+                    ? executeInFrame(prepared, parameters, cancellation, caller, mode)
+                    : executeTimed(prepared, parameters, limitNanos, cancellation, caller, mode);
+        } catch (TarnException e) {
+            afterError(e);
+            throw session.identity().redact(e, prepared);
+        }
+    }
+
+    /** Ends the transaction if an error requires it. A nested statement leaves that to the outermost one. */
+    void afterError(TarnException error) {
+        if (running == null) {
+            transaction.afterError(error);
+        }
+    }
+
+    private static void requireParameters(DefaultPreparedSql prepared, Parameters parameters) {
+        if (!prepared.planned().plan().needsParameters()) {
+            return;
+        }
+        int expected = prepared.parameterTypes().size();
+        if (parameters.count() != expected) {
+            throw new TarnException(ErrorCode.PARAMETER_COUNT, "wrong number of parameters for prepared statement")
+                    .withDetail("Expected " + expected + " parameters but got " + parameters.count() + ".");
+        }
+        for (int i = 0; i < expected; i++) {
+            if (parameters.type(i) == null) {
+                throw new TarnException(ErrorCode.PARAMETER_COUNT, "no value specified for parameter " + (i + 1));
+            }
+        }
+    }
+
+    /** Returns the shorter of the caller's timeout and {@code statement_timeout}, or 0 for none. */
+    long limitNanos(long timeoutNanos) {
+        if (timeoutNanos == NO_TIMEOUT) {
+            return 0;
+        }
+        long setting = settings.timeoutNanos();
+        return timeoutNanos == 0 || setting == 0 ? Math.max(timeoutNanos, setting) : Math.min(timeoutNanos, setting);
+    }
+
+    /** Returns whether the cached plan is valid and so cheap that scheduling a timeout is not worthwhile. */
+    private boolean isInstant(DefaultPreparedSql prepared) {
+        PlannedStatement planned = prepared.planned();
+        return planned.plan() instanceof QueryPlan plan
+                && plan.isPointLookup()
+                && !engine.database().isReplicated()
+                && planned.isValidFor(transaction.view());
+    }
+
+    /**
+     * Executes a statement with a timeout. The timer gets a nested cancellation because it may fire late, when the
+     * caller is already reusing its own cancellation for the next execution.
+     */
+    private Result executeTimed(
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            long limitNanos,
+            Cancellation cancellation,
+            @Nullable StatementContext caller,
+            Mode mode) {
+        Cancellation timed = cancellation.newChild();
+        Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos);
+        Rows rows = null;
+        try {
+            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
+            rows = result.rows();
+            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
+        } finally {
+            if (rows == null) {
+                timer.close();
+            }
+        }
+    }
+
+    private Result executeInFrame(
+            DefaultPreparedSql statement,
+            Parameters parameters,
+            Cancellation cancellation,
+            @Nullable StatementContext caller,
+            Mode mode) {
+        DefaultPreparedSql prepared =
+                statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
+        StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
+        context.enter(caller, mode == Mode.READ_ONLY, nesting);
+        if (caller == null) {
+            context.setCopyStreams(copyInput, copyOutput, binaryCopy);
+            outermost = context;
+        }
+        transaction.beforeStatement(context);
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
+        Pin pin = pinFor(prepared);
+        StatementContext outer = running;
+        Result result = null;
+        try {
+            running = context;
+            Result completed =
+                    export(run(prepared, context, mode), prepared.planned().plan(), context);
+            if (caller == null && autoCommitSuspended) {
+                autoCommitSuspended = false;
+                session.endScript(true);
+            }
+            result = completed;
+        } finally {
+            running = outer;
+            if (caller == null) {
+                endOutermost(result != null);
+            }
+            if (result == null && (caller != null || !transaction.commitsEachStatement())) {
+                settings.rollbackTo(settingsBefore);
+            }
+            if (result == null || result.rows() == null || !result.rows().isStreaming()) {
+                pin.close();
+                context.setView(null);
+            }
+            if (result == null || result.rows() == null) {
+                context.close();
+            }
+        }
+        Rows rows = result.rows();
+        if (rows != null && pin != Pin.NONE && rows.isStreaming()) {
+            context.memory().hold(pin);
+            return Result.ofRows(limitRetainedMemtables(new RowsWithCleanup(rows, context::close, true)));
+        }
+        // Validating the plan has already opened every table snapshot that the rows will read.
+        return rows != null && context.holdsResources()
+                ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
+                : result;
+    }
+
+    private void endOutermost(boolean succeeded) {
+        Runnable undo = undoNested;
+        outermost = null;
+        undoNested = null;
+        if (autoCommitSuspended) {
+            autoCommitSuspended = false;
+            session.endScript(false);
+        } else if (!succeeded && undo != null) {
+            undo.run();
+        }
+        if (transaction.commitsEachStatement()) {
+            settings.endTransaction(succeeded);
+            transaction.locks().releaseTransactionLocksAfter(0);
+        }
+    }
+
+    /** Reads a result to its end, which releases its read snapshot, if older readers already retain too much heap. */
+    private Rows limitRetainedMemtables(Rows rows) {
+        Database database = engine.database();
+        return database.stores().directory().retainedHeapBytes()
+                        > database.memory().limitBytes()
+                ? session.materialize(rows, 0)
+                : rows;
+    }
+
+    /**
+     * Pins the runs that a statement and its result may read. A command without a result reads only in
+     * transactions, which have their own pins. It must not hold disk space while it waits for a build or a compaction.
+     */
+    private Pin pinFor(DefaultPreparedSql prepared) {
+        return prepared.kind() == StatementKind.COMMAND
+                ? Pin.NONE
+                : engine.database().stores().pin();
+    }
+
+    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
+    private static Result export(Result result, StatementPlan plan, StatementContext context) {
+        if (!(plan instanceof ExportPlan export)) {
+            return result;
+        }
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(export.export(rows, context));
+        }
+    }
+
+    private Result run(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
+        StatementPlan plan = prepared.planned().executable();
+        boolean exports = plan != prepared.planned().plan();
+        if (mode == Mode.READ_ONLY && (exports || !(plan instanceof QueryPlan))) {
+            throw notReadOnly(prepared);
+        }
+        if (context.view() == null && needsCurrentState(prepared, plan)) {
+            transaction.awaitCurrent(context.cancellation());
+        }
+        long limit = context == outermost && !exports ? maxRows : 0;
+        if (plan instanceof QueryPlan) {
+            return query(prepared, context, mode, limit);
+        }
+        if (plan instanceof LockingPlan) {
+            return lock(prepared, context, mode, limit);
+        }
+        return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
+    }
+
+    private static TarnException notReadOnly(DefaultPreparedSql prepared) {
+        String name = prepared.parsed().statement() instanceof Query
+                ? "a query that locks or changes rows"
+                : StatementTable.name(prepared.parsed().statement()).replace(" 0", "");
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, name + " is not allowed in a non-volatile function");
+    }
+
+    /** Includes the writes of a leader, because "no rows updated" is a read too. A follower rejects writes at once. */
+    private boolean needsCurrentState(DefaultPreparedSql prepared, StatementPlan plan) {
+        Database database = engine.database();
+        if (!database.isReplicated()) {
+            return false;
+        }
+        if (plan instanceof CommandPlan) {
+            return prepared.parsed().statement() instanceof Backup backup && backup.kind() == Backup.Kind.BACKUP_TO;
+        }
+        return plan instanceof QueryPlan ? prepared.parsed().readsReplicatedData() : database.isLeader();
+    }
+
+    private Result query(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
+        ReadView view = context.view();
+        if (view == null
+                && prepared.planned().executable() instanceof EagerQueryPlan
+                && transaction.commitsEachStatement()
+                && transaction.isolation() != IsolationLevel.READ_COMMITTED) {
+            return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
+        }
+        return query(
+                prepared, view != null ? view : transaction.viewForQuery(context.cancellation()), context, mode, limit);
+    }
+
+    private Result query(DefaultPreparedSql prepared, ReadView view, StatementContext context, Mode mode, long limit) {
+        if (!(preparer.currentPlan(prepared, view, context) instanceof QueryPlan plan)) {
+            return lock(prepared, context, mode, limit); // A view has been replaced with one that locks rows.
+        }
+        context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
+        context.setView(view);
+        if (plan instanceof EagerQueryPlan eager && (mode == Mode.CURSOR || limit > 0)) {
+            Rows rows = eager.openLazily(view, context);
+            return Result.ofRows(mode == Mode.CURSOR ? rows : session.materialize(rows, limit));
+        }
+        return Result.ofRows(plan.open(view, context));
+    }
+
+    /**
+     * Executes a query with a locking clause. It runs as a writing statement and then, like any query, waits until
+     * the data that it read is confirmed.
+     */
+    private Result lock(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
+        if (mode == Mode.READ_ONLY) {
+            throw notReadOnly(prepared);
+        }
+        Rows rows = write(prepared.sql(), context.cancellation(), scope -> {
+            StatementPlan plan = lockedPlan(prepared, scope, context);
+            Rows locked = plan instanceof LockingPlan locking
+                    ? open(locking, prepared.sql(), scope, context, mode == Mode.CURSOR, limit)
+                    : ((QueryPlan) plan).open(scope.view(), context);
+            if (!transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
+            }
+            return locked;
+        });
+        return Result.ofRows(rows);
+    }
+
+    /** Locks only the rows that the client reads, unless the query also writes. */
+    private Rows open(
+            LockingPlan plan,
+            String sql,
+            StatementScope scope,
+            StatementContext context,
+            boolean onDemand,
+            long limit) {
+        if ((!onDemand && limit == 0) || plan.writes()) {
+            return plan.open(scope, context);
+        }
+        Rows rows = new PlanRows(plan.operators(), plan.columns(), context.execution(scope));
+        if (!onDemand) {
+            return session.materialize(rows, limit);
+        }
+        Transaction current = transaction.current();
+        return new ForwardingRows(rows) {
+            @Override
+            public boolean next() {
+                return current.resume(sql, scope, rows::next);
+            }
+
+            @Override
+            public void close() {
+                rows.close();
+            }
+        };
+    }
+
+    private Result write(DefaultPreparedSql prepared, StatementContext context) {
+        return write(prepared.sql(), context.cancellation(), scope -> {
+            DmlPlan plan = (DmlPlan) lockedPlan(prepared, scope, context);
+            Result result = plan.run(scope, context);
+            if (result.rows() != null && !transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed();
+            }
+            return result;
+        });
+    }
+
+    private Result command(DefaultPreparedSql prepared, StatementContext context) {
+        if (context != outermost) {
+            transaction.onSideEffect(); // A restart of the caller would not undo a change to the session.
+        }
+        CommandPlan plan;
+        try (Pin pin = engine.database().stores().pin()) {
+            plan = (CommandPlan) preparer.currentPlan(prepared, preparer.planningView(prepared.parsed()), context);
+        }
+        return plan.execute(new CommandSession(session, prepared, context));
+    }
+
+    /** Runs a writing statement in the open transaction or, in auto-commit mode, in its own transaction. */
+    <R> R write(String sql, Cancellation cancellation, StatementBody<R> body) {
+        if (!transaction.commitsEachStatement()) {
+            Transaction current = transaction.current();
+            requireWritable(current);
+            return current.execute(sql, cancellation, body);
+        }
+        try {
+            return runAndCommit(sql, cancellation, body);
+        } finally {
+            transaction.endStatement();
+        }
+    }
+
+    private <R> R runAndCommit(String sql, Cancellation cancellation, StatementBody<R> body) {
+        Transaction implicit = transaction.beginForStatement();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                requireWritable(implicit);
+                R result = implicit.execute(sql, cancellation, body);
+                if (!autoCommitSuspended) {
+                    transaction.commit(implicit);
+                }
+                return result;
+            } catch (TarnException e) {
+                implicit.rollback();
+                if (e.code() != ErrorCode.SCHEMA_CHANGED || attempt == MAX_ATTEMPTS || autoCommitSuspended) {
+                    throw e;
+                }
+                implicit = transaction.beginRetry(implicit);
+            } catch (RuntimeException | Error e) {
+                implicit.rollback();
+                throw e;
+            }
+        }
+    }
+
+    private static void requireWritable(Transaction current) {
+        if (current.isReadOnly()) {
+            throw new TarnException(
+                            ErrorCode.READ_ONLY_TRANSACTION, "cannot modify or lock data in a read-only transaction")
+                    .withHint("Use a read-write connection and a READ WRITE transaction.");
+        }
+    }
+
+    /** Returns a writing statement's plan after locking its target tables, which may restart it (rule S3). */
+    StatementPlan lockedPlan(DefaultPreparedSql prepared, StatementScope scope, StatementContext context) {
+        StatementPlan plan;
+        try {
+            plan = preparer.currentPlan(prepared, scope.view(), context);
+        } catch (TarnException e) {
+            TableDef target = StatementPreparer.targetOf(prepared.parsed(), scope::view, e);
+            if (target != null) {
+                scope.lockTarget(target, session.searchPath());
+            }
+            throw e;
+        }
+        List<TableDef> targets = prepared.planned().targets();
+        for (int i = 0; i < targets.size(); i++) {
+            scope.lockTarget(targets.get(i), session.searchPath());
+        }
+        context.setView(scope.view());
+        return plan;
+    }
+
+    /** Returns the context of the running statement, or one without parameter values outside a statement. */
+    StatementContext currentContext() {
+        return running != null ? running : newContext(new Parameters(0), Cancellation.never());
+    }
+
+    StatementContext newContext(Parameters parameters, Cancellation cancellation) {
+        return new StatementContext(
+                engine.database(),
+                session.memory(),
+                settings.info(),
+                parameters,
+                cancellation,
+                warnings,
+                externalAccess());
+    }
+
+    private ExternalAccess externalAccess() {
+        if (!session.identity().isAdministrator()) {
+            return ExternalAccess.NONE;
+        }
+        return transaction.readOnly() ? readOnlyAccess : access;
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED for transaction control in a function or a DO block. */
+    void requireNotNested() {
+        if (calls > 0) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "transaction commands are not allowed in nested statements");
+        }
+    }
+
+    /** Leaves the commit to the outermost statement. */
+    private void suspendAutoCommit(StatementContext caller) {
+        if (transaction.commitsEachStatement()) {
+            transaction.beginScriptInStatement();
+            transaction.beforeStatement(caller);
+            autoCommitSuspended = true;
+        }
+    }
+
+    /** Returns an action that undoes the changes, locks, cursors and settings from now on. */
+    private Runnable undoPoint() {
+        Transaction current = transaction.current();
+        Savepoint start = current.savepoint();
+        int lockCount = transaction.locks().transactionLockCount();
+        long lastPortal = session.objects().lastPortalNumber();
+        SessionSettings.Snapshot settingsBefore = settings.snapshot();
+        return () -> {
+            if (current.isActive()) {
+                current.rollbackTo(start);
+                transaction.locks().releaseTransactionLocksAfter(lockCount);
+                session.objects().closePortalsAfter(lastPortal);
+                settings.rollbackTo(settingsBefore);
+            }
+        };
+    }
+
+    private final class Nested implements NestedStatements {
+        private final StatementContext caller;
+
+        Nested(StatementContext caller) {
+            this.caller = caller;
+        }
+
+        @Override
+        public Result execute(String sql, Parameters parameters) {
+            joinTransaction();
+            return call(sql, parameters, Mode.NORMAL);
+        }
+
+        @Override
+        public Result executeReadOnly(String sql, Parameters parameters) {
+            return call(sql, parameters, Mode.READ_ONLY);
+        }
+
+        private Result call(String sql, Parameters parameters, Mode mode) {
+            Cancellation cancellation = caller.cancellation();
+            cancellation.throwIfCancelled();
+            calls++;
+            try {
+                DefaultPreparedSql prepared = engine.prepare(session, sql, cancellation);
+                return StatementExecutor.this.execute(prepared, parameters, 0, cancellation, caller, mode);
+            } catch (StackOverflowError e) {
+                throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
+            } finally {
+                calls--;
+            }
+        }
+
+        @Override
+        public void atomically(Runnable action, Consumer<TarnException> handler) {
+            joinTransaction();
+            Runnable undo = undoPoint();
+            try {
+                action.run();
+            } catch (TarnException e) {
+                undo.run();
+                handler.accept(e);
+            }
+        }
+
+        private void joinTransaction() {
+            if (outermost == null && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
+                // The query is streaming, so it could neither commit the changes nor undo them.
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "a query without volatile functions cannot run volatile statements");
+            }
+            suspendAutoCommit(caller);
+            // A writing statement undoes its nested statements itself.
+            if (!transaction.current().isRunningStatement()
+                    && undoNested == null
+                    && outermost != null
+                    && !autoCommitSuspended) {
+                undoNested = undoPoint();
+            }
+        }
+    }
+}

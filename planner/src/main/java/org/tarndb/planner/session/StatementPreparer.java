@@ -1,0 +1,153 @@
+package org.tarndb.planner.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.prepare.UntypedPlan;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.view.ReadView;
+
+/** The part of a session that turns SQL text into plans and keeps them valid. Not thread-safe. */
+final class StatementPreparer {
+    private final DefaultSession session;
+    private final SqlEngine engine;
+    private final SessionTransaction transaction;
+
+    StatementPreparer(DefaultSession session) {
+        this.session = session;
+        this.engine = session.engine();
+        this.transaction = session.transaction();
+    }
+
+    /** Prepares one statement or a script. */
+    PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
+        cancellation.throwIfCancelled();
+
+        PreparedScript script = PreparedScript.of(sql);
+        if (script != null) {
+            return script;
+        }
+        long limitNanos = session.executor().limitNanos(timeoutNanos);
+        if (limitNanos == 0) {
+            return engine.prepare(session, sql, cancellation);
+        }
+        Cancellation timed = cancellation.newChild();
+        try (Cancellation.Registration timer = engine.timer().schedule(timed, limitNanos)) {
+            return engine.prepare(session, sql, timed);
+        }
+    }
+
+    /** Prepares a statement with a plan for its own literals. */
+    DefaultPreparedSql prepareCustom(String sql, Cancellation cancellation) {
+        return prepare(engine.parse(sql, session.searchPath(), cancellation), cancellation);
+    }
+
+    DefaultPreparedSql prepare(ParsedStatement parsed, Cancellation cancellation) {
+        try {
+            return new DefaultPreparedSql(session, parsed, plan(parsed, cancellation));
+        } catch (TarnException e) {
+            session.executor().afterError(e);
+            return new DefaultPreparedSql(
+                    session,
+                    parsed,
+                    PlannedStatement.of(
+                            UntypedPlan.orThrow(parsed, e),
+                            Map.of(),
+                            transaction.view(),
+                            List.of(),
+                            RequiredPrivileges.NONE));
+        }
+    }
+
+    /** Plans a statement. An error does not affect the transaction. */
+    PlannedStatement plan(ParsedStatement parsed, Cancellation cancellation) {
+        try {
+            return planOnLocalState(parsed, cancellation);
+        } catch (TarnException e) {
+            transaction.awaitDependencies(cancellation); // The error may rest on DDL that is about to roll back.
+            // The statement may be valid for the definition that a running migration is about to commit.
+            TableDef target = targetOf(parsed, transaction::view, e);
+            if (target != null && transaction.awaitDdl(target, cancellation)) {
+                return plan(parsed, cancellation);
+            }
+            if (!engine.database().isReplicated() || !parsed.readsReplicatedData()) {
+                throw e;
+            }
+            // The statement may use an object whose creation has not reached this node yet.
+            transaction.awaitCurrent(cancellation);
+            return planOnLocalState(parsed, cancellation);
+        }
+    }
+
+    /** Returns the table that a statement writes to, if another definition of it could avoid a planning error. */
+    static @Nullable TableDef targetOf(ParsedStatement parsed, Supplier<ReadView> view, TarnException error) {
+        Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
+        QualifiedName name = body instanceof DmlStatement dml ? dml.table() : null;
+        return name != null
+                        && name.parts().size() <= 2
+                        && error.code().sqlState().matches("(22|42)...")
+                        && error.code() != ErrorCode.INSUFFICIENT_PRIVILEGE
+                        && new NameResolver(view.get().catalog(), parsed.path()).find(name) instanceof TableDef table
+                ? table
+                : null;
+    }
+
+    private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
+        StatementContext context = session.executor().newContext(new Parameters(0), cancellation);
+        try (Pin pin = engine.database().stores().pin()) {
+            return engine.plan(session, parsed, planningView(parsed), context);
+        } finally {
+            context.close();
+        }
+    }
+
+    /** Keeps COMMIT and ROLLBACK runnable if the transaction's catalog changes conflict with another commit. */
+    ReadView planningView(ParsedStatement parsed) {
+        return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
+                ? engine.database().confirmed()
+                : transaction.view();
+    }
+
+    /** Returns whether a plan is valid for the next statement. */
+    boolean canUse(PlannedStatement planned) {
+        try {
+            return planned.isValidFor(transaction.view());
+        } catch (TarnException e) {
+            session.executor().afterError(e);
+            throw e;
+        }
+    }
+
+    /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
+    StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
+        PlannedStatement planned = prepared.planned();
+        if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
+            ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());
+            planned = engine.plan(session, parsed, view, context);
+            prepared.setPlanned(parsed, planned);
+        }
+        session.identity().authorize(prepared.parsed().statement(), view);
+        session.identity().authorize(planned.privileges());
+        return planned.executable();
+    }
+}
