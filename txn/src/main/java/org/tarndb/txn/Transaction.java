@@ -272,13 +272,14 @@ public final class Transaction {
         LongAdder outcome = context.aborts;
         try {
             Changes changes = state.changes();
+            long affectedBytes = context.affectedBytes(changes);
             PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
                 pin.close();
-                context.afterCommit(changes);
+                context.afterCommit(changes, affectedBytes);
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());

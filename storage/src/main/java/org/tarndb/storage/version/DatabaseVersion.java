@@ -1,7 +1,10 @@
 package org.tarndb.storage.version;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -26,13 +29,13 @@ public final class DatabaseVersion {
     private final IdMap<Entry> tables;
     private final @Nullable ChangedTable changedTables;
 
-    private final Map<Long, SequencePosition> positions;
+    private final IdMap<SequencePosition> positions;
 
     private DatabaseVersion(
             long csn,
             long commitMicros,
             Catalogs catalog,
-            Map<Long, SequencePosition> positions,
+            IdMap<SequencePosition> positions,
             IdMap<Entry> tables,
             @Nullable ChangedTable changedTables) {
         this.positions = positions;
@@ -46,7 +49,7 @@ public final class DatabaseVersion {
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(0, 0, new Catalogs(Catalog.empty()), Map.of(), IdMap.empty(), null);
+        return new DatabaseVersion(0, 0, new Catalogs(Catalog.empty(), IdMap.empty()), IdMap.empty(), IdMap.empty(), null);
     }
 
     /** Returns this version's position in the commit order. */
@@ -80,10 +83,19 @@ public final class DatabaseVersion {
     /** The catalog and its usable form, shared by the versions in which the same indexes are complete. */
     private static final class Catalogs {
         private final Catalog declared;
+        /** The IDs of the tables that have an incomplete index. */
+        private final IdMap<Boolean> incomplete;
+
         private volatile @Nullable Catalog usable;
 
-        Catalogs(Catalog declared) {
+        Catalogs(Catalog declared, IdMap<Boolean> incomplete) {
             this.declared = declared;
+            this.incomplete = incomplete;
+        }
+
+        Catalogs withTable(long tableId, @Nullable TableVersion table) {
+            boolean complete = table == null || table.isComplete();
+            return new Catalogs(declared, incomplete.with(tableId, complete ? null : true));
         }
 
         synchronized Catalog computeUsable(DatabaseVersion version) {
@@ -92,10 +104,10 @@ public final class DatabaseVersion {
                 return result;
             }
             result = declared;
-            for (TableDef table : declared.tables()) {
-                for (IndexVersion entries : Objects.requireNonNullElse(version.table(table.id()), TableVersion.empty())
-                        .indexes()) {
-                    IndexDef index = entries.isComplete() ? null : table.index(entries.indexId());
+            for (long tableId : incomplete.ids()) {
+                TableDef table = declared.table(tableId);
+                for (IndexVersion entries : Objects.requireNonNull(version.table(tableId)).indexes()) {
+                    IndexDef index = table == null || entries.isComplete() ? null : table.index(entries.indexId());
                     if (index != null && index.isActive()) {
                         result = result.withIndex(index.withState(IndexState.BUILDING));
                     }
@@ -166,16 +178,37 @@ public final class DatabaseVersion {
     public DatabaseVersion withCatalog(Catalog changed) {
         return changed == catalog()
                 ? this
-                : new DatabaseVersion(csn, commitMicros, new Catalogs(changed), positions, tables, changedTables);
+                : new DatabaseVersion(csn, commitMicros, new Catalogs(changed, catalog.incomplete), positions, tables, changedTables);
     }
 
-    /** Returns the positions at which sequences resume after recovery, by counter ID. Unused counters are absent. */
-    public Map<Long, SequencePosition> sequencePositions() {
-        return positions;
+    /** Returns the position at which a sequence resumes after recovery, or null if its counter is unused. */
+    public @Nullable SequencePosition sequencePosition(long counterId) {
+        return positions.get(counterId);
     }
 
-    public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> changed) {
-        return new DatabaseVersion(csn, commitMicros, catalog, Map.copyOf(changed), tables, changedTables);
+    /** Returns a new map of every {@link #sequencePosition}, by counter ID. */
+    public SortedMap<Long, SequencePosition> sequencePositions() {
+        SortedMap<Long, SequencePosition> all = new TreeMap<>();
+        positions.ids().forEach(id -> all.put(id, positions.get(id)));
+        return all;
+    }
+
+    /** Returns a copy with a counter's position set, or removed if it is null. */
+    public DatabaseVersion withSequencePosition(long counterId, @Nullable SequencePosition position) {
+        return new DatabaseVersion(csn, commitMicros, catalog, positions.with(counterId, position), tables, changedTables);
+    }
+
+    public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> all) {
+        IdMap<SequencePosition> changed = IdMap.empty();
+        for (Map.Entry<Long, SequencePosition> position : all.entrySet()) {
+            changed = changed.with(position.getKey(), position.getValue());
+        }
+        return new DatabaseVersion(csn, commitMicros, catalog, changed, tables, changedTables);
+    }
+
+    /** Returns the IDs of the tables whose data may differ in another version, in time proportional to their number. */
+    public List<Long> tablesNotSharedWith(DatabaseVersion other) {
+        return tables.idsNotIn(other.tables);
     }
 
     /** Returns a copy with the table's data added or replaced. */
@@ -189,7 +222,7 @@ public final class DatabaseVersion {
         return new DatabaseVersion(
                 csn,
                 commitMicros,
-                old != null && old.table.hasSameCursors(table) ? catalog : new Catalogs(catalog()),
+                old != null && old.table.hasSameCursors(table) ? catalog : catalog.withTable(tableId, table),
                 positions,
                 tables.with(tableId, new Entry(table, rowsCsn)),
                 firstChange ? new ChangedTable(tableId, changedTables) : changedTables);
@@ -212,6 +245,6 @@ public final class DatabaseVersion {
     public DatabaseVersion withoutTable(long tableId) {
         return tables.get(tableId) == null
                 ? this
-                : new DatabaseVersion(csn, commitMicros, catalog, positions, tables.with(tableId, null), changedTables);
+                : new DatabaseVersion(csn, commitMicros, catalog.withTable(tableId, null), positions, tables.with(tableId, null), changedTables);
     }
 }

@@ -1,6 +1,8 @@
 package org.tarndb.storage.version;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable map from object IDs, stored as a radix tree. An update copies only the path to one entry. */
@@ -38,6 +40,38 @@ final class IdMap<V> {
         return covers(id)
                 ? new IdMap<>(update(root, shift, id, value), shift)
                 : new IdMap<V>(new Object[] {root}, shift + BITS).with(id, value);
+    }
+
+    /** Returns the IDs in ascending order. */
+    List<Long> ids() {
+        return idsNotIn(empty());
+    }
+
+    /** Returns the IDs that another map lacks or maps to another object. Skips the nodes that the maps share. */
+    List<Long> idsNotIn(IdMap<V> other) {
+        Object theirs = other.root;
+        for (int position = other.shift; position != shift; position += position < shift ? BITS : -BITS) {
+            theirs = position < shift ? new Object[] {theirs} : theirs == null ? null : child((Object[]) theirs, 0);
+        }
+        List<Long> ids = new ArrayList<>();
+        compare(root, theirs, shift, 0, ids);
+        return ids;
+    }
+
+    private static void compare(
+            @Nullable Object own, @Nullable Object theirs, int position, long id, List<Long> ids) {
+        if (own == null || own == theirs) {
+            return;
+        }
+        if (position < 0) {
+            ids.add(id);
+            return;
+        }
+        @Nullable Object[] node = (Object[]) own;
+        for (int slot = 0; slot < node.length; slot++) {
+            Object other = theirs == null ? null : child((Object[]) theirs, slot);
+            compare(node[slot], other, position - BITS, id | (long) slot << position, ids);
+        }
     }
 
     private boolean covers(long id) {

@@ -80,6 +80,11 @@ public final class TableVersion {
         return same;
     }
 
+    /** Returns whether every index has all of its entries. */
+    boolean isComplete() {
+        return Arrays.stream(indexes).allMatch(IndexVersion::isComplete);
+    }
+
     public TableVersion withoutIndex(long indexId) {
         return new TableVersion(
                 rows,

@@ -1,12 +1,12 @@
 package org.tarndb.txn.commit;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -15,7 +15,6 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
-import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
@@ -66,25 +65,30 @@ public final class ChangeApplier {
      * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
      */
     public static DatabaseVersion replay(DatabaseVersion base, Changes changes, SortSpace sorts) {
-        DatabaseVersion version = new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
-        return version.catalog() == base.catalog() ? version : withoutDroppedCounters(version, base.catalog());
+        return new ChangeApplier(changes, null, sorts).applyTo(base, Map.of());
     }
 
-    /** Discards the positions of dropped and restarted sequences, which a leader does without a record. */
-    private static DatabaseVersion withoutDroppedCounters(DatabaseVersion version, Catalog before) {
-        Set<Long> dropped = new HashSet<>();
-        before.objects(SequenceDef.class).forEach(sequence -> dropped.add(sequence.counterId()));
-        version.catalog().objects(SequenceDef.class).forEach(sequence -> dropped.remove(sequence.counterId()));
-        Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
-        return positions.keySet().removeAll(dropped) ? version.withSequencePositions(positions) : version;
-    }
-
-    /** Returns one table as a commit would leave it, or throws the error that its rows would cause. */
+    /**
+     * Returns one table as a commit would leave it, or throws the error that its rows would cause.
+     *
+     * @param base a version whose catalog, but not whose data, includes the changes
+     */
     public static TableVersion preview(
             DatabaseVersion base, Changes changes, long tableId, SortSpace sorts, Runnable cancellationCheck) {
-        ChangeApplier applier = new ChangeApplier(changes.retainRows(id -> id == tableId), KeyGuard.NONE, sorts);
+        ChangeApplier applier = new ChangeApplier(changes, KeyGuard.NONE, sorts);
         applier.cancellationCheck = cancellationCheck;
-        return requireTable(applier.applyTo(base, Map.of()), tableId);
+        TableDef table = Objects.requireNonNull(base.catalog().table(tableId));
+        TableVersion stored = changes.writeSet().baseIn(base, tableId);
+        Set<Long> builtIndexIds = changes.builtIndexes().keySet();
+        TableVersion data = TableVersion.empty().withRows(stored.rows());
+        for (IndexDef index : table.indexes()) {
+            IndexVersion kept = builtIndexIds.contains(index.id()) ? null : stored.index(index.id());
+            data = data.withIndex(kept != null ? kept : applier.build(base.catalog(), index, data));
+        }
+        SortedStore rows = changes.writeSet().changesOf(tableId);
+        return rows.isEmpty()
+                ? data
+                : requireTable(applier.applyRows(base.withTable(tableId, data), table, rows, builtIndexIds, null), tableId);
     }
 
     /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
@@ -118,18 +122,25 @@ public final class ChangeApplier {
             if (table == null) {
                 throw tableDroppedError();
             }
-            TableVersion before = version.table(table.id());
-            if (before == null) {
-                throw TarnException.internal("table " + table + " is in the catalog but not in the version");
-            }
-            version = rows.hasRuns()
-                    ? new SpilledRows(table.id(), rows, guard != null, sorts, cancellationCheck).prepare(version)
-                    : version.withTable(
-                            table.id(),
-                            RowChangeApplier.apply(
-                                    table, before, rows, builtIndexIds, guard, prefetched.get(table.id())));
+            version = applyRows(version, table, rows, builtIndexIds, prefetched.get(table.id()));
         }
         return version;
+    }
+
+    private DatabaseVersion applyRows(
+            DatabaseVersion version,
+            TableDef table,
+            SortedStore rows,
+            Set<Long> builtIndexIds,
+            @Nullable PrefetchedRows prefetched) {
+        TableVersion before = version.table(table.id());
+        if (before == null) {
+            throw TarnException.internal("table " + table + " is in the catalog but not in the version");
+        }
+        return rows.hasRuns()
+                ? new SpilledRows(table.id(), rows, guard != null, sorts, cancellationCheck).prepare(version)
+                : version.withTable(
+                        table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, guard, prefetched));
     }
 
     /** Checks for dangling foreign keys. Runs after all drops, because dropped tables may reference each other. */
@@ -179,14 +190,28 @@ public final class ChangeApplier {
                     index.tableId(), replacement == null ? table : table.withoutIndex(replacement.id()));
         }
         if (change instanceof CatalogChange.SetSequencePosition set) {
-            Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
-            positions.put(set.counterId(), set.position());
-            return changed.withSequencePositions(positions);
+            return changed.withSequencePosition(set.counterId(), set.position());
+        }
+        if (change instanceof CatalogChange.PutObject put) {
+            return withoutReplacedCounter(changed, version.catalog().object(put.object().id()));
+        }
+        if (change instanceof CatalogChange.DropObject drop) {
+            return withoutReplacedCounter(changed, version.catalog().object(drop.id()));
         }
         if (change instanceof CatalogChange.Reindex reindex) {
             return changed.withTable(reindex.tableId(), reindex(changed, reindex));
         }
         return changed;
+    }
+
+    /** Discards the position of a dropped or restarted sequence on a follower. A leader does so without a record. */
+    private DatabaseVersion withoutReplacedCounter(DatabaseVersion version, @Nullable SchemaObject before) {
+        return guard == null
+                        && before instanceof SequenceDef old
+                        && !(version.catalog().object(old.id()) instanceof SequenceDef now
+                                && now.counterId() == old.counterId())
+                ? version.withSequencePosition(old.counterId(), null)
+                : version;
     }
 
     private static TableVersion emptyTable(TableDef table) {

@@ -1,6 +1,5 @@
 package org.tarndb.txn.commit;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -28,7 +28,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     public static final Changes NONE = new Changes(List.of(), WriteSet.EMPTY, Map.of());
 
     public Changes {
-        catalogChanges = List.copyOf(catalogChanges);
+        catalogChanges = catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges);
         builtIndexes = Map.copyOf(builtIndexes);
     }
 
@@ -41,7 +41,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     }
 
     /** Returns the IDs of the tables whose definition or rows change. */
-    Set<Long> tableIds() {
+    public Set<Long> tableIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
             if (change.tableId() != CatalogChange.NO_TABLE) {
@@ -72,9 +72,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
 
     /** Returns a copy with a catalog change appended. */
     public Changes with(CatalogChange change) {
-        List<CatalogChange> extended = new ArrayList<>(catalogChanges);
-        extended.add(change);
-        return new Changes(extended, writeSet, builtIndexes);
+        return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes);
     }
 
     /** Returns a copy with a catalog change appended, together with the index entries built for it. */
@@ -102,10 +100,8 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     Set<Long> builtIndexIds() {
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
-            if (change instanceof CatalogChange.CreateIndex create) {
-                ids.add(create.index().id());
-            } else if (change instanceof CatalogChange.Reindex reindex) {
-                ids.add(reindex.indexId());
+            if (change.builtIndexId() != IndexDef.NO_INDEX) {
+                ids.add(change.builtIndexId());
             }
         }
         return ids;
@@ -113,7 +109,7 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
 
     /** Returns the changes to journal, which exclude the rows of temporary tables. */
     Changes durablePart(Catalog tip) {
-        Catalog catalog = applyTo(tip);
+        Catalog catalog = writeSet.isEmpty() ? tip : applyTo(tip);
         if (!catalog.hasTemporarySchemas()) {
             return this;
         }

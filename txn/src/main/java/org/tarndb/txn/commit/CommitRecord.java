@@ -124,27 +124,35 @@ public final class CommitRecord {
     /** Decodes the record that follows a catalog, and spills a large write set. Also throws DISK_FULL or IO_ERROR. */
     public static JournalEntry decode(JournalRecord record, String source, Catalog catalog, SortSpace sorts) {
         ByteReader reader = new ByteReader(record.parts(), record.sizeBytes(), source);
+        JournalEntry header = readHeader(reader);
+        Changes changes = readChanges(reader, header.changes().catalogChanges(), catalog, sorts);
+        reader.requireEnd();
+        return new JournalEntry(header.id(), changes);
+    }
+
+    /** Throws FILE_FORMAT_UNKNOWN if a record requires a later release. Does not read the rows. */
+    public static void requireSupported(long csn, JournalRecord record) {
+        readHeader(new ByteReader(record.parts(), record.sizeBytes(), "journal record at CSN " + csn));
+    }
+
+    /** Reads everything that precedes the rows. */
+    private static JournalEntry readHeader(ByteReader reader) {
         reader.requireVersion(VERSION);
         int kind = reader.getByte();
         if (kind != COMMIT) {
             throw reader.unsupportedError("record kind " + kind);
         }
-        JournalEntry entry = readCommit(reader, catalog, sorts);
-        reader.requireEnd();
-        return entry;
-    }
-
-    private static JournalEntry readCommit(ByteReader reader, Catalog catalog, SortSpace sorts) {
         int flags = reader.getByte();
         if ((flags & ~(HAS_ID | HAS_FIELDS)) != 0) {
             throw reader.unsupportedError("commit flags " + flags);
         }
         reader.getLong(); // See commitMicros.
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
-        List<CatalogChange> catalogChanges = (flags & HAS_FIELDS) == 0
-                ? List.of()
-                : RecordCodec.read(reader, CommitFields.class).catalogChanges();
-        return new JournalEntry(id, readChanges(reader, catalogChanges, catalog, sorts));
+        if ((flags & HAS_FIELDS) == 0) {
+            return new JournalEntry(id, Changes.NONE);
+        }
+        CommitFields fields = RecordCodec.read(reader, CommitFields.class);
+        return new JournalEntry(id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()));
     }
 
     private static TransactionId readId(ByteReader reader) {

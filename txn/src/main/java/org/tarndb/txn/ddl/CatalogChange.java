@@ -35,6 +35,14 @@ public sealed interface CatalogChange {
         return NO_TABLE;
     }
 
+    /** Returns the ID of the index that is created or rebuilt, or {@link IndexDef#NO_INDEX}. */
+    default long builtIndexId() {
+        if (this instanceof CreateIndex create) {
+            return create.index().id();
+        }
+        return this instanceof Reindex reindex ? reindex.indexId() : IndexDef.NO_INDEX;
+    }
+
     @Stored(1)
     record CreateSchema(@Stored(1) String name) implements CatalogChange {
         @Override

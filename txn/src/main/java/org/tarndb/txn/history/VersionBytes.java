@@ -1,6 +1,5 @@
 package org.tarndb.txn.history;
 
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -12,21 +11,18 @@ final class VersionBytes {
     private static final long VERSION_BYTES = 256;
 
     private static final long TABLE_BYTES = 224;
-    /** The overhead of a table or index in the catalog's maps. The definitions themselves are mostly shared. */
-    private static final long CATALOG_ENTRY_BYTES = 128;
+    /** The definitions and the nodes of the catalog's maps that a typical DDL statement replaces. */
+    private static final long CATALOG_BYTES = 4096;
 
     private VersionBytes() {}
 
     static long onlyIn(DatabaseVersion older, DatabaseVersion newer) {
-        long bytes = VERSION_BYTES;
-        for (TableDef table : older.catalog().tables()) {
-            TableVersion before = older.table(table.id());
-            TableVersion after = newer.table(table.id());
+        long bytes = VERSION_BYTES + (older.catalog() == newer.catalog() ? 0 : CATALOG_BYTES);
+        for (long tableId : older.tablesNotSharedWith(newer)) {
+            TableVersion before = older.table(tableId);
+            TableVersion after = newer.table(tableId);
             if (before != null && before != after) {
                 bytes += TABLE_BYTES + onlyIn(before, after == null ? TableVersion.empty() : after);
-            }
-            if (older.catalog() != newer.catalog()) {
-                bytes += CATALOG_ENTRY_BYTES * (1 + table.indexes().size());
             }
         }
         return bytes;

@@ -35,7 +35,7 @@ record CheckpointProperties(
             rowsCsns.put(table.id(), version.rowsCsn(table.id()));
         }
         return new CheckpointProperties(
-                state.outcomes(), rowsCsns, new TreeMap<>(version.sequencePositions()), state.position());
+                state.outcomes(), rowsCsns, version.sequencePositions(), state.position());
     }
 
     byte[] encode() {

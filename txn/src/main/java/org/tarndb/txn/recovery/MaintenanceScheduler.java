@@ -6,7 +6,7 @@ import org.tarndb.storage.error.Cancellation;
 
 /** The trigger for the dumps and compactions of a running database. Thread-safe. */
 public interface MaintenanceScheduler extends AutoCloseable {
-    /** The size to report for a commit whose effect on the stores is unknown, such as DDL. */
+    /** The size to report for a commit whose effect on the stores is unknown, such as DDL on a table with runs. */
     long UNKNOWN_BYTES = Integer.MAX_VALUE;
 
     /** Starts any work that is due after a commit with the estimated heap size. Usually very cheap. */

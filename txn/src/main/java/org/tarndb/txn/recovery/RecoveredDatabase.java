@@ -39,6 +39,7 @@ public record RecoveredDatabase(
             StoreManager stores = StoreManager.inDirectory(env.files(), options, files.checkpointDirectory(), null);
             CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
             maintenance = new StoreMaintenance(stores, checkpoints);
+            Recovery.requireSupported(env, files, checkpoints);
             List<String> warnings = new ArrayList<>(SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory()));
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
             // Replay writes the runs of a spilled commit again, and needs the space of the orphaned ones.

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.Checkpoint;
+import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
@@ -17,6 +18,7 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.index.SortSpace;
@@ -64,6 +66,20 @@ public final class Recovery {
     /** Returns a checkpoint's position in the replicated log, or null if it has none. */
     public static @Nullable LogPosition logPosition(Checkpoint checkpoint) {
         return properties(checkpoint).logPosition();
+    }
+
+    /**
+     * Throws FILE_FORMAT_UNKNOWN if the checkpoint or a later record requires a later release. Must precede every change
+     * to the directory, because such a release may need files that this one takes for leftovers.
+     */
+    static void requireSupported(Env env, DatabaseFiles files, CheckpointStore checkpoints) {
+        checkpoints.latest().ifPresent(Recovery::properties);
+        long csn = checkpoints.latest().map(Checkpoint::csn).orElse(0L);
+        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), csn)) {
+            while (journal.next()) {
+                CommitRecord.requireSupported(journal.csn(), journal.record());
+            }
+        }
     }
 
     /**

@@ -56,9 +56,11 @@ final class BlockingIndexBuild {
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
                 index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
-        Changes changed = transaction.changes().withEntries(change, def.id(), loaded);
+        Changes changed = rows.isEmpty() && !transaction.changes().builtIndexes().containsKey(def.id())
+                ? transaction.changes().with(change)
+                : transaction.changes().withEntries(change, def.id(), loaded);
         if (def.unique() || def.shape().isComputed()) {
-            SortedStore entries = withOwnRows(changed, def, loaded);
+            SortedStore entries = withOwnRows(change, changed, def, loaded);
             if (def.unique()) {
                 requireUnique(index, entries, duplicate);
             }
@@ -67,12 +69,13 @@ final class BlockingIndexBuild {
     }
 
     /** Returns the entries with the write set applied, which can both introduce and resolve violations. */
-    private SortedStore withOwnRows(Changes changed, IndexDef index, SortedStore loaded) {
+    private SortedStore withOwnRows(CatalogChange change, Changes changed, IndexDef index, SortedStore loaded) {
         if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
             return loaded;
         }
+        DatabaseVersion defined = tip.withCatalog(change.applyTo(transaction.withOwnChanges(tip.catalog())));
         TableVersion after =
-                ChangeApplier.preview(tip, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
+                ChangeApplier.preview(defined, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
         IndexVersion version = after.index(index.id());
         return version == null ? loaded : version.entries();
     }

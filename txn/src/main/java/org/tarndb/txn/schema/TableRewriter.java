@@ -123,7 +123,7 @@ final class TableRewriter {
         RowCursor rows = cursor();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         transaction.setChanges(transaction.changes().with(change));
-        TableDef after = transaction.changes().applyTo(version.catalog()).table(table.id());
+        TableDef after = transaction.withOwnChanges(version.catalog()).table(table.id());
         if (after == null) {
             throw TarnException.internal("locked table is missing from the catalog");
         }
@@ -174,8 +174,9 @@ final class TableRewriter {
     private void checkIndexKeys(TableDef after) {
         if (after.indexes().stream()
                 .anyMatch(index -> index.unique() || index.shape().isComputed())) {
+            DatabaseVersion defined = version.withCatalog(transaction.withOwnChanges(version.catalog()));
             ChangeApplier.preview(
-                    version, transaction.changes(), table.id(), transaction.sorts(), statement::throwIfCancelled);
+                    defined, transaction.changes(), table.id(), transaction.sorts(), statement::throwIfCancelled);
         }
     }
 

@@ -1,8 +1,8 @@
 package org.tarndb.txn.sequence;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,6 +44,12 @@ public final class Sequences {
     /** Not a monitor: a virtual thread that waits for the commit latch inside a monitor blocks its carrier. */
     private final ReentrantLock countersLock = new ReentrantLock();
 
+    /** The number of registrations since unreachable counters were last removed. Guarded by the counters' lock. */
+    private int registrations;
+
+    /** Whether the tip may store the positions of removed counters. */
+    private volatile boolean hasStalePositions;
+
     /** @param timeoutNanos how long a caller waits for a position to be confirmed */
     public Sequences(CommitPipeline pipeline, Env env, long timeoutNanos) {
         this.pipeline = pipeline;
@@ -61,11 +67,16 @@ public final class Sequences {
                 long id = sequence.counterId();
                 counters.put(
                         id,
-                        new Counter(id, version.sequencePositions().getOrDefault(id, initialPosition(sequence)), null));
+                        new Counter(id, storedPosition(version, sequence), null));
             }
+            hasStalePositions = true;
         } finally {
             countersLock.unlock();
         }
+    }
+
+    private static SequencePosition storedPosition(DatabaseVersion version, SequenceDef sequence) {
+        return Objects.requireNonNullElse(version.sequencePosition(sequence.counterId()), initialPosition(sequence));
     }
 
     private static SequencePosition initialPosition(SequenceDef sequence) {
@@ -76,7 +87,11 @@ public final class Sequences {
     public void register(SequenceDef sequence, TransactionId creator) {
         countersLock.lock();
         try {
-            removeUnreachable();
+            // The removal scans all sequences, so its cost is spread over a proportional number of registrations.
+            if (++registrations > counters.size() / 4) {
+                registrations = 0;
+                removeUnreachable();
+            }
             counters.computeIfAbsent(sequence.counterId(), id -> new Counter(id, initialPosition(sequence), creator));
         } finally {
             countersLock.unlock();
@@ -92,9 +107,11 @@ public final class Sequences {
         for (DatabaseVersion version : pipeline.openVersions()) {
             version.catalog().objects(SequenceDef.class).forEach(sequence -> used.add(sequence.counterId()));
         }
-        counters.values()
+        if (counters.values()
                 .removeIf(counter ->
-                        !used.contains(counter.id) && (counter.creator == null || !active.contains(counter.creator)));
+                        !used.contains(counter.id) && (counter.creator == null || !active.contains(counter.creator)))) {
+            hasStalePositions = true;
+        }
     }
 
     /**
@@ -159,9 +176,7 @@ public final class Sequences {
     /** Returns the current position of a sequence. */
     public SequencePosition position(SequenceDef sequence) {
         if (!pipeline.isLeader()) {
-            return pipeline.confirmed()
-                    .sequencePositions()
-                    .getOrDefault(sequence.counterId(), initialPosition(sequence));
+            return storedPosition(pipeline.confirmed(), sequence);
         }
 
         return counter(sequence).settle();
@@ -169,7 +184,7 @@ public final class Sequences {
 
     /** Returns a version with the exact positions of its sequences instead of the ends of their blocks. */
     public DatabaseVersion withCurrentPositions(DatabaseVersion version) {
-        Map<Long, SequencePosition> positions = new HashMap<>(version.sequencePositions());
+        Map<Long, SequencePosition> positions = version.sequencePositions();
         positions.replaceAll((id, stored) -> {
             Counter counter = counters.get(id);
             return counter == null ? stored : counter.settle();
@@ -343,22 +358,27 @@ public final class Sequences {
                     throw new TarnException(ErrorCode.SCHEMA_CHANGED, "sequence was changed concurrently")
                             .withHint("Retry the transaction.");
                 }
-                return pipeline.prepare(new PositionCommit(id, stored, counters.keySet()), null);
+                Set<Long> liveCounterIds = hasStalePositions ? counters.keySet() : null;
+                hasStalePositions = false;
+                return pipeline.prepare(new PositionCommit(id, stored, liveCounterIds), null);
             } finally {
                 pipeline.releaseLatch();
             }
         }
     }
 
-    /** A commit that stores one position and discards those of removed counters. */
-    private record PositionCommit(long counterId, SequencePosition position, Set<Long> liveCounterIds)
+    /** A commit that stores one position and, given the IDs of the live counters, discards those of the others. */
+    private record PositionCommit(long counterId, SequencePosition position, @Nullable Set<Long> liveCounterIds)
             implements Preparation {
         @Override
         public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
-            Map<Long, SequencePosition> positions = new HashMap<>(tip.sequencePositions());
+            DatabaseVersion version = tip.withSequencePosition(counterId, position);
+            if (liveCounterIds == null) {
+                return version;
+            }
+            Map<Long, SequencePosition> positions = version.sequencePositions();
             positions.keySet().retainAll(liveCounterIds);
-            positions.put(counterId, position);
-            return tip.withSequencePositions(positions);
+            return version.withSequencePositions(positions);
         }
 
         @Override

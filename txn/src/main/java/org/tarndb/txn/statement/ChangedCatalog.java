@@ -1,8 +1,14 @@
 package org.tarndb.txn.statement;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.commit.ChangeList;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
@@ -10,32 +16,55 @@ import org.tarndb.txn.ddl.CatalogChange;
  * each change only once. Not thread-safe.
  */
 final class ChangedCatalog {
+    private final boolean hidesBuiltIndexes;
+    private final Set<Long> hiddenIndexIds = new HashSet<>();
     private @Nullable Catalog base;
     private List<CatalogChange> applied = List.of();
-    private @Nullable Catalog result;
+    private @Nullable Catalog changed;
+    private @Nullable Catalog visible;
+
+    /** @param hidesBuiltIndexes whether to mark the indexes that the changes create or rebuild as being built */
+    ChangedCatalog(boolean hidesBuiltIndexes) {
+        this.hidesBuiltIndexes = hidesBuiltIndexes;
+    }
 
     Catalog of(Catalog newBase, List<CatalogChange> changes) {
         if (changes.isEmpty()) {
             return newBase;
         }
-        Catalog catalog = newBase;
-        int done = 0;
-        if (result != null && base == newBase && isPrefixOf(changes)) {
-            catalog = result;
-            done = applied.size();
+        if (changed == null || visible == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
+            changed = newBase;
+            visible = newBase;
+            applied = List.of();
+            hiddenIndexIds.clear();
         }
-        for (int i = done; i < changes.size(); i++) {
-            catalog = changes.get(i).applyTo(catalog);
+        base = null; // Invalidates the cache if a change fails.
+        for (int i = applied.size(); i < changes.size(); i++) {
+            CatalogChange change = changes.get(i);
+            Catalog before = changed;
+            changed = change.applyTo(before);
+            // Indexes of a table that this transaction created stay readable: all rows are in the write set.
+            if (hidesBuiltIndexes && newBase.table(change.tableId()) != null && change.builtIndexId() != IndexDef.NO_INDEX) {
+                hiddenIndexIds.add(change.builtIndexId());
+            }
+            TableDef table = before.table(change.tableId());
+            visible = hiddenIndexIds.isEmpty()
+                    ? changed
+                    : hideIndexes(change.applyTo(table == null ? visible : visible.withTable(table)), change.tableId());
         }
         base = newBase;
         applied = changes;
-        result = catalog;
-        return catalog;
+        return visible;
     }
 
-    private boolean isPrefixOf(List<CatalogChange> changes) {
-        return changes == applied
-                || (changes.size() >= applied.size()
-                        && changes.subList(0, applied.size()).equals(applied));
+    private Catalog hideIndexes(Catalog catalog, long tableId) {
+        TableDef table = catalog.table(tableId);
+        Catalog result = catalog;
+        for (IndexDef index : table == null ? List.<IndexDef>of() : table.indexes()) {
+            if (hiddenIndexIds.contains(index.id())) {
+                result = result.withIndex(index.withState(IndexState.BUILDING));
+            }
+        }
+        return result;
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.txn.statement;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -14,6 +15,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
@@ -139,16 +141,35 @@ public final class TransactionContext {
         afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
     }
 
-    public void afterCommit(Changes changes) {
+    /**
+     * Estimates how much a commit can change the size of the stores. Call before the commit, because that can drop them.
+     */
+    public long affectedBytes(Changes changes) {
+        long bytes = changes.writeSet().writtenBytes();
+        if (changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()) {
+            return bytes;
+        }
+        for (long tableId : changes.tableIds()) {
+            TableVersion table = Objects.requireNonNullElse(pipeline.tip().table(tableId), TableVersion.empty());
+            if (table.hasRuns()) {
+                return MaintenanceScheduler.UNKNOWN_BYTES;
+            }
+            bytes += table.rows().heapBytes();
+            for (IndexVersion index : table.indexes()) {
+                bytes += index.entries().heapBytes();
+            }
+        }
+        return bytes;
+    }
+
+    /** Starts the background work that is due after a commit with the specified {@link #affectedBytes}. */
+    public void afterCommit(Changes changes, long bytes) {
         if (!changes.builtIndexes().isEmpty()
                 && scheduler instanceof Checkpointer checkpointer
                 && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)) {
             checkpointer.requestCheckpoint(); // Saves recovery from building the index again.
         }
-        afterCommit(
-                changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()
-                        ? changes.writeSet().writtenBytes()
-                        : MaintenanceScheduler.UNKNOWN_BYTES);
+        afterCommit(bytes);
     }
 
     private void afterCommit(long bytes) {

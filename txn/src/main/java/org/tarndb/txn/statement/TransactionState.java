@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
@@ -22,7 +20,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
@@ -91,13 +88,8 @@ public final class TransactionState extends ActiveTransaction {
     private long keyMoveBytes;
     private @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
 
-    private final ChangedCatalog readCatalog = new ChangedCatalog();
-    private final ChangedCatalog tipCatalog = new ChangedCatalog();
-
-    // The inputs and the cached result of viewCatalog.
-    private @Nullable Catalog viewSource;
-    private List<CatalogChange> viewChanges = List.of();
-    private @Nullable Catalog viewCatalog;
+    private final ChangedCatalog readCatalog = new ChangedCatalog(true);
+    private final ChangedCatalog tipCatalog = new ChangedCatalog(false);
 
     public TransactionState(
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
@@ -299,44 +291,12 @@ public final class TransactionState extends ActiveTransaction {
      * as building, because the versions that it reads lack their entries.
      */
     public Catalog viewCatalog(Catalog base) {
-        List<CatalogChange> own = changes.catalogChanges();
-        if (own.isEmpty()) {
-            return base;
-        }
-        Catalog catalog = readCatalog.of(base, own);
-        if (viewSource != catalog || viewChanges != own || viewCatalog == null) {
-            viewSource = catalog;
-            viewChanges = own;
-            for (CatalogChange change : own) {
-                // Indexes of a table that this transaction created stay readable: all rows are in the write set.
-                if (base.table(change.tableId()) != null) {
-                    catalog = withoutUnreadableIndexes(catalog, change);
-                }
-            }
-            viewCatalog = catalog;
-        }
-        return viewCatalog;
+        return readCatalog.of(base, changes.catalogChanges());
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
-    Catalog withOwnChanges(Catalog tip) {
+    public Catalog withOwnChanges(Catalog tip) {
         return tipCatalog.of(tip, changes.catalogChanges());
-    }
-
-    private static Catalog withoutUnreadableIndexes(Catalog catalog, CatalogChange change) {
-        TableDef table = catalog.table(change.tableId());
-        if (table == null) {
-            return catalog;
-        }
-        Catalog changed = catalog;
-        for (IndexDef index : table.indexes()) {
-            if ((change instanceof CatalogChange.CreateIndex create
-                            && create.index().id() == index.id())
-                    || (change instanceof CatalogChange.Reindex reindex && reindex.indexId() == index.id())) {
-                changed = changed.withIndex(index.withState(IndexState.BUILDING));
-            }
-        }
-        return changed;
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
@@ -365,7 +325,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
     public void reserveIndexEntries() {
-        Catalog catalog = changes.applyTo(context.pipeline.tip().catalog());
+        Catalog catalog = withOwnChanges(context.pipeline.tip().catalog());
         WriteSet rows = changes.writeSet();
         long bytes = 0;
         for (int i = 0; i < rows.tableCount(); i++) {

@@ -14,21 +14,20 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.TransactionMemory;
 
 class VersionHistoryTest {
     private static final long RETENTION = 1_000;
     private static final long UNLIMITED_BYTES = 1L << 40;
+    private static final DatabaseVersion EMPTY = DatabaseVersion.empty();
 
     private final ManualClock clock = new ManualClock();
     private final MemoryAccount memory = new MemoryAccount(UNLIMITED_BYTES);
 
     private static DatabaseVersion version(long csn) {
-        return DatabaseVersion.empty().withCsn(csn);
+        return EMPTY.withCsn(csn);
     }
 
     private VersionHistory history(long retentionMicros) {
@@ -173,18 +172,13 @@ class VersionHistoryTest {
         assertNotAvailable("CSN 1", () -> history.atTime(10_000 - RETENTION - 1));
     }
 
-    private static DatabaseVersion withRow(long csn, int rowBytes) {
-        SortedStore rows = SortedStore.empty().put(new byte[] {1}, new byte[rowBytes]);
-        return version(csn).withTable(1, TableVersion.empty().withRows(rows));
-    }
-
-    /** The table is not in the catalog, so each version counts only its fixed overhead of about 300 bytes. */
+    /** Each version counts only its fixed overhead of about 300 bytes. */
     @Test
     void evictsOldestVersionsForTransactionMemory() {
         MemoryAccount small = new MemoryAccount(100_000);
         VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
         for (int csn = 2; csn <= 200; csn++) {
-            history.onConfirmed(withRow(csn, 100));
+            history.onConfirmed(version(csn));
         }
         history.trim();
         assertEquals(200, history.currentStatus().versions());
