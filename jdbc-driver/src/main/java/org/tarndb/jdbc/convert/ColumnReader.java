@@ -310,9 +310,9 @@ public final class ColumnReader {
             case DATE -> readSqlDate(rows, column, null);
             case TIME -> readSqlTime(rows, column, null);
             case TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> readSqlTimestamp(rows, column, null);
-            case INTERVAL, JSONB, ENUM, ROW, OID_ALIAS -> readString(rows, column);
             case ARRAY -> readArray(rows, column);
             case DECIMAL, CHAR, VARCHAR, TEXT, JSON, UUID, UNKNOWN -> rows.getObject(column);
+            default -> readString(rows, column);
         };
     }
 

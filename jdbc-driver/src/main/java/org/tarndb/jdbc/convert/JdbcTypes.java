@@ -38,8 +38,8 @@ public final class JdbcTypes {
             case TIME -> Types.TIME;
             case TIMESTAMP -> Types.TIMESTAMP;
             case TIMESTAMP_WITH_TIME_ZONE -> Types.TIMESTAMP_WITH_TIMEZONE;
-            case UUID, INTERVAL, JSON, JSONB, ROW, OID_ALIAS -> Types.OTHER;
             case UNKNOWN -> Types.NULL;
+            default -> Types.OTHER;
         };
     }
 
@@ -52,7 +52,6 @@ public final class JdbcTypes {
             case DECIMAL -> java.math.BigDecimal.class;
             case REAL -> Float.class;
             case DOUBLE_PRECISION -> Double.class;
-            case CHAR, VARCHAR, TEXT, INTERVAL, JSON, JSONB, ENUM, ROW, OID_ALIAS -> String.class;
             case BYTEA -> byte[].class;
             case DATE -> java.sql.Date.class;
             case TIME -> java.sql.Time.class;
@@ -60,6 +59,7 @@ public final class JdbcTypes {
             case UUID -> java.util.UUID.class;
             case ARRAY -> java.sql.Array.class;
             case UNKNOWN -> Object.class;
+            default -> String.class;
         };
     }
 
@@ -111,8 +111,6 @@ public final class JdbcTypes {
             case ARRAY -> precision(type.element());
             case REAL -> 24;
             case DOUBLE_PRECISION -> 53;
-            case CHAR, VARCHAR, TEXT, BYTEA, JSON, JSONB, ENUM, ROW, OID_ALIAS ->
-                type.precision() == SqlType.UNSPECIFIED ? Integer.MAX_VALUE : type.precision();
             case DATE -> DATE_CHARS;
             case TIME -> TIME_CHARS + fraction(type);
             case TIMESTAMP -> DATE_CHARS + 1 + TIME_CHARS + fraction(type);
@@ -120,6 +118,7 @@ public final class JdbcTypes {
             case UUID -> UUID_CHARS;
             case INTERVAL -> INTERVAL_CHARS;
             case UNKNOWN -> 0;
+            default -> type.precision() == SqlType.UNSPECIFIED ? Integer.MAX_VALUE : type.precision();
         };
     }
 

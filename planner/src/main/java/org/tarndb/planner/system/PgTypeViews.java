@@ -4,7 +4,6 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,12 +43,12 @@ final class PgTypeViews {
                 .column("typowner oid", (t, scan) -> scan.ownerOid(t.definition()))
                 .column("typlen int2", PgType::length)
                 .column("typbyval bool", t -> t.length() > 0 && t.length() <= Long.BYTES)
-                .column("typtype text", t -> switch (category(t.type())) {
+                .column("typtype text", t -> switch (t.type().kind().category()) {
                     case 'E' -> 'e';
                     case 'P', 'X' -> 'p';
                     default -> 'b';
                 })
-                .column("typcategory text", t -> category(t.type()))
+                .column("typcategory text", t -> t.type().kind().category())
                 .constants("typisdefined bool=t")
                 .column("typdelim text", t -> ',')
                 .constants("typrelid oid=0")
@@ -62,21 +61,6 @@ final class PgTypeViews {
                 .constants("typnotnull bool=f, typbasetype oid=0, typtypmod int4=-1, typndims int4=0")
                 .column("typcollation oid", t -> collation(t.type()))
                 .constants("typdefault text, typacl text[]");
-    }
-
-    private static char category(SqlType type) {
-        return switch (type.kind()) {
-            case BOOLEAN -> 'B';
-            case CHAR, VARCHAR, TEXT -> 'S';
-            case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> 'D';
-            case INTERVAL -> 'T';
-            case BYTEA, UUID, JSON, JSONB -> 'U';
-            case ENUM -> 'E';
-            case ARRAY -> 'A';
-            case ROW -> 'P';
-            case UNKNOWN -> 'X';
-            default -> 'N';
-        };
     }
 
     /** Returns PostgreSQL's default storage mode for a type. */

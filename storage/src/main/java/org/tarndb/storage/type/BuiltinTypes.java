@@ -45,12 +45,15 @@ public final class BuiltinTypes {
                     + "|reg(procedure|config)|(int2|oid)vector|aclitem");
 
     static {
-        define(TypeKind.BOOLEAN);
+        for (TypeKind kind : TypeKind.values()) {
+            if (kind.oid != 0 && kind != TypeKind.ROW && kind != TypeKind.UNKNOWN) {
+                define(kind, kind.sqlName(), kind.shortName());
+            }
+        }
         define(TypeKind.SMALLINT, "tinyint");
         define(TypeKind.INTEGER, "int");
         define(TypeKind.BIGINT, "oid");
         define(TypeKind.DECIMAL, "decimal", "dec");
-        define(TypeKind.REAL);
         define(TypeKind.DOUBLE_PRECISION, "double", "float");
         define(TypeKind.CHAR, "char", "nchar", "national char", "national character");
         define(
@@ -71,21 +74,13 @@ public final class BuiltinTypes {
                 "char large object",
                 "character large object");
         define(TypeKind.BYTEA, "binary", "varbinary", "binary varying", "longvarbinary", "blob", "binary large object");
-        define(TypeKind.DATE);
-        define(TypeKind.TIME);
-        define(TypeKind.TIMESTAMP);
         define(TypeKind.TIMESTAMP_WITH_TIME_ZONE, "timestamp_with_timezone");
         define(TypeKind.INTERVAL, INTERVAL_NAMES.toArray(String[]::new));
-        define(TypeKind.UUID);
-        define(TypeKind.JSON);
-        define(TypeKind.JSONB);
     }
 
     private BuiltinTypes() {}
 
     private static void define(TypeKind kind, String... aliases) {
-        KINDS.put(kind.sqlName(), kind);
-        KINDS.put(kind.shortName(), kind);
         for (String alias : aliases) {
             KINDS.put(alias, kind);
         }

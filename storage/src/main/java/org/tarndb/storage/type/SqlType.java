@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -340,6 +341,20 @@ public abstract class SqlType {
 
     /** Decodes the row encoding that lies between {@code from}, inclusive, and {@code to}. */
     public abstract Object decode(byte[] bytes, int from, int to);
+
+    /**
+     * Returns a value in the binary format of PostgreSQL's protocol. The server has its own code for the common types.
+     *
+     * @throws TarnException UNDEFINED_FUNCTION unless the subclass implements the format
+     */
+    public byte[] send(Object value) {
+        throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, "no binary output function available for type " + this);
+    }
+
+    /** Consumes the format of {@link #send}. Throws {@link java.nio.BufferUnderflowException} if it is truncated. */
+    public Object receive(ByteBuffer data) {
+        throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, "no binary input function available for type " + this);
+    }
 
     /** Returns the length of the key encoding in bytes, or 0 if it varies. */
     public int keyWidth() {

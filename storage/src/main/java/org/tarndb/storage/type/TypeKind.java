@@ -4,65 +4,75 @@ import static org.tarndb.storage.type.Representation.DOUBLE;
 import static org.tarndb.storage.type.Representation.LONG;
 import static org.tarndb.storage.type.Representation.OBJECT;
 
+
 /** A SQL type without its modifiers. Each constant documents the internal form of its values. */
 public enum TypeKind {
     /** {@code Boolean}. */
-    BOOLEAN("boolean", "bool", Representation.BOOLEAN),
+    BOOLEAN("boolean", "bool", Representation.BOOLEAN, 'B', 16, 1000, 1),
     /** {@code Long}. */
-    SMALLINT("smallint", "int2", LONG),
+    SMALLINT("smallint", "int2", LONG, 'N', 21, 1005, 2),
     /** {@code Long}. */
-    INTEGER("integer", "int4", LONG),
+    INTEGER("integer", "int4", LONG, 'N', 23, 1007, 4),
     /** {@code Long}. */
-    BIGINT("bigint", "int8", LONG),
+    BIGINT("bigint", "int8", LONG, 'N', 20, 1016, 8),
     /** {@code BigDecimal} with a non-negative scale. */
-    DECIMAL("numeric", "numeric", OBJECT),
+    DECIMAL("numeric", "numeric", OBJECT, 'N', 1700, 1231, -1),
     /** {@code Double} with single precision. */
-    REAL("real", "float4", DOUBLE),
+    REAL("real", "float4", DOUBLE, 'N', 700, 1021, 4),
     /** {@code Double}. */
-    DOUBLE_PRECISION("double precision", "float8", DOUBLE),
+    DOUBLE_PRECISION("double precision", "float8", DOUBLE, 'N', 701, 1022, 8),
     /** {@code String}, padded with spaces. */
-    CHAR("character", "bpchar", OBJECT),
+    CHAR("character", "bpchar", OBJECT, 'S', 1042, 1014, -1),
     /** {@code String}. */
-    VARCHAR("character varying", "varchar", OBJECT),
+    VARCHAR("character varying", "varchar", OBJECT, 'S', 1043, 1015, -1),
     /** {@code String}. */
-    TEXT("text", "text", OBJECT),
+    TEXT("text", "text", OBJECT, 'S', 25, 1009, -1),
     /** {@code byte[]}. */
-    BYTEA("bytea", "bytea", OBJECT),
+    BYTEA("bytea", "bytea", OBJECT, 'U', 17, 1001, -1),
     /** {@code Long}: days since 1970-01-01. */
-    DATE("date", "date", LONG),
+    DATE("date", "date", LONG, 'D', 1082, 1182, 4),
     /** {@code Long}: microseconds since midnight, up to and including 24:00. */
-    TIME("time without time zone", "time", LONG),
+    TIME("time without time zone", "time", LONG, 'D', 1083, 1183, 8),
     /** {@code Long}: microseconds since 1970-01-01 00:00. */
-    TIMESTAMP("timestamp without time zone", "timestamp", LONG),
+    TIMESTAMP("timestamp without time zone", "timestamp", LONG, 'D', 1114, 1115, 8),
     /** {@code Long}: microseconds since 1970-01-01 00:00 UTC. */
-    TIMESTAMP_WITH_TIME_ZONE("timestamp with time zone", "timestamptz", LONG),
+    TIMESTAMP_WITH_TIME_ZONE("timestamp with time zone", "timestamptz", LONG, 'D', 1184, 1185, 8),
     /** {@link Interval}. */
-    INTERVAL("interval", "interval", OBJECT),
+    INTERVAL("interval", "interval", OBJECT, 'T', 1186, 1187, 16),
     /** {@link java.util.UUID}. */
-    UUID("uuid", "uuid", OBJECT),
+    UUID("uuid", "uuid", OBJECT, 'U', 2950, 2951, 16),
     /** {@code String}: valid JSON text, as it was entered. */
-    JSON("json", "json", OBJECT),
+    JSON("json", "json", OBJECT, 'U', 114, 199, -1),
     /** {@link Json}. */
-    JSONB("jsonb", "jsonb", OBJECT),
+    JSONB("jsonb", "jsonb", OBJECT, 'U', 3802, 3807, -1),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */
-    ENUM("USER-DEFINED", "anyenum", LONG),
+    ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
     /** {@code List} of nullable elements, which is never modified. */
-    ARRAY("ARRAY", "anyarray", OBJECT),
+    ARRAY("ARRAY", "anyarray", OBJECT, 'A', 0, 0, -1),
     /** {@code List} of nullable field values, which is never modified. Columns cannot have this type. */
-    ROW("record", "record", OBJECT),
+    ROW("record", "record", OBJECT, 'P', 2249, 2287, -1),
     /** {@code String}: the text of a literal whose type is not resolved yet. Columns cannot have this type. */
-    UNKNOWN("unknown", "unknown", OBJECT),
+    UNKNOWN("unknown", "unknown", OBJECT, 'X', 705, 0, -2),
     /** {@link NamedOid}: a value of {@code regclass} or a similar type. Columns cannot have this type. */
-    OID_ALIAS("regclass", "regclass", OBJECT);
+    OID_ALIAS("regclass", "regclass", OBJECT, 'N', 0, 0, 4);
 
     private final String sqlName;
     private final String shortName;
     private final Representation representation;
+    private final char category;
+    final int oid;
+    final int arrayOid;
+    final int length;
 
-    TypeKind(String sqlName, String shortName, Representation representation) {
+    /** The last four arguments are the {@code pg_type} columns. The OIDs are 0 if each type of the kind has its own. */
+    TypeKind(String sqlName, String shortName, Representation representation, char category, int oid, int arrayOid, int length) {
         this.sqlName = sqlName;
         this.shortName = shortName;
         this.representation = representation;
+        this.category = category;
+        this.oid = oid;
+        this.arrayOid = arrayOid;
+        this.length = length;
     }
 
     /** Returns the name that {@code information_schema} reports as the data type. */
@@ -76,6 +86,11 @@ public enum TypeKind {
 
     public Representation representation() {
         return representation;
+    }
+
+    /** Returns {@code pg_type.typcategory}. */
+    public char category() {
+        return category;
     }
 
     public boolean isInteger() {

@@ -2,6 +2,7 @@ package org.tarndb.storage.type;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,28 +36,13 @@ public final class TypeOids {
     private static final Map<Integer, SqlType> BY_OID = new HashMap<>();
 
     static {
-        add(16, 1000, 1, SqlType.BOOLEAN);
-        add(17, 1001, -1, SqlType.BYTEA);
-        add(20, 1016, 8, SqlType.BIGINT);
-        add(21, 1005, 2, SqlType.SMALLINT);
+        for (TypeKind kind : TypeKind.values()) {
+            if (kind.oid != 0) {
+                add(kind.oid, kind.arrayOid, kind.length, kind == TypeKind.ROW ? SqlType.row(List.of()) : SqlType.of(kind));
+            }
+        }
         add(22, 0, -1, SqlType.INT2VECTOR);
-        add(23, 1007, 4, SqlType.INTEGER);
-        add(25, 1009, -1, SqlType.TEXT);
-        add(114, 199, -1, SqlType.JSON);
-        add(700, 1021, 4, SqlType.REAL);
-        add(701, 1022, 8, SqlType.DOUBLE);
-        add(705, 0, -2, SqlType.UNKNOWN);
-        add(1042, 1014, -1, SqlType.BPCHAR);
-        add(1043, 1015, -1, SqlType.VARCHAR);
-        add(1082, 1182, 4, SqlType.DATE);
-        add(1083, 1183, 8, SqlType.TIME);
-        add(1114, 1115, 8, SqlType.TIMESTAMP);
-        add(1184, 1185, 8, SqlType.TIMESTAMP_TZ);
-        add(1186, 1187, 16, SqlType.INTERVAL);
-        add(1700, 1231, -1, SqlType.NUMERIC);
-        add(2249, 2287, -1, SqlType.row(List.of()));
-        add(2950, 2951, 16, SqlType.UUID);
-        add(3802, 3807, -1, SqlType.JSONB);
+        ENTRIES.sort(Comparator.comparingInt(Entry::oid));
         for (OidAlias alias : OidAlias.values()) {
             add(alias.oid, alias.arrayOid, 4, alias.type());
         }
@@ -115,11 +101,7 @@ public final class TypeOids {
 
     /** Returns {@code pg_type.typlen}. */
     public static int length(SqlType type) {
-        return switch (type.kind()) {
-            case ARRAY -> -1;
-            case ENUM -> Integer.BYTES;
-            default -> entry(type).length;
-        };
+        return type.kind().oid == 0 ? type.kind().length : entry(type).length;
     }
 
     /** Returns {@code pg_attribute.atttypmod}, which is -1 for a type without modifiers. */

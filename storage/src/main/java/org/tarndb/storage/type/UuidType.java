@@ -62,7 +62,16 @@ final class UuidType extends SqlType {
 
     @Override
     public Object decode(byte[] bytes, int from, int to) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes, from, BYTES);
-        return new UUID(buffer.getLong(), buffer.getLong());
+        return receive(ByteBuffer.wrap(bytes, from, BYTES));
+    }
+
+    @Override
+    public byte[] send(Object value) {
+        return encode(value);
+    }
+
+    @Override
+    public Object receive(ByteBuffer data) {
+        return new UUID(data.getLong(), data.getLong());
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests that encoded keys sort like their values for every type, direction and NULL ordering. */
@@ -146,5 +147,13 @@ class KeyCodecTest {
         return parts.stream()
                 .map(part -> part.nullable() ? values.orNull(part.type()) : values.next(part.type()))
                 .toArray();
+    }
+
+    @Test
+    void randomValuesCoverEveryComparableType() {
+        for (SqlType type : BuiltinTypes.all()) {
+            boolean covered = RandomValues.TYPES.stream().anyMatch(other -> other.baseType().kind() == type.kind());
+            assertEquals(type.isComparable(), covered, type::toString);
+        }
     }
 }

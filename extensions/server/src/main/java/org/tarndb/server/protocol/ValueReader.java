@@ -6,7 +6,6 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -75,13 +74,13 @@ public final class ValueReader {
                 int days = data.getInt();
                 yield new Interval(data.getInt(), days, micros);
             }
-            case UUID -> new UUID(data.getLong(), data.getLong());
             case JSONB -> {
                 require(data.get() == ValueWriter.JSONB_VERSION, type);
                 yield type.parse(readText(data), zone);
             }
             case ARRAY -> readArray(data, type, zone);
-            default -> type.parse(readText(data), zone);
+            case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN, ROW, OID_ALIAS -> type.parse(readText(data), zone);
+            default -> type.receive(data);
         };
         require(!data.hasRemaining(), type);
         return value;

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
@@ -59,15 +58,12 @@ public final class ValueWriter {
                 Interval interval = (Interval) value;
                 out.int64(interval.micros()).int32(interval.days()).int32(interval.months());
             }
-            case UUID -> {
-                UUID uuid = (UUID) value;
-                out.int64(uuid.getMostSignificantBits()).int64(uuid.getLeastSignificantBits());
-            }
             case JSONB -> out.int8(JSONB_VERSION).text(type.format(value, zone));
             case OID_ALIAS -> out.int32((int) ((NamedOid) value).oid());
             case ARRAY -> writeArray(out, type.element(), SqlType.elements(value), zone);
             case ROW -> writeRow(out, type.fields(), SqlType.elements(value), zone);
-            default -> out.text(type.format(value, zone));
+            case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN -> out.text(type.format(value, zone));
+            default -> out.bytes(type.send(value));
         }
     }
 

@@ -42,7 +42,6 @@ public enum FileType {
             case BOOLEAN -> BOOLEAN;
             case SMALLINT, INTEGER -> INTEGER;
             case BIGINT -> BIGINT;
-            case INTERVAL, JSON, JSONB, ENUM, ARRAY -> FORMATTED;
             case REAL -> FLOAT;
             case DOUBLE_PRECISION -> DOUBLE;
             case DECIMAL ->
@@ -57,6 +56,7 @@ public enum FileType {
             case TIMESTAMP_WITH_TIME_ZONE -> INSTANT;
             case UUID -> UUID;
             case ROW, OID_ALIAS, UNKNOWN -> throw new IllegalArgumentException("invalid column type " + type);
+            default -> FORMATTED;
         };
     }
 
