@@ -246,7 +246,7 @@ public final class Transaction {
             R result = body.run(scope);
             scope.rows().finish();
             if (hasDdlSince(before)) {
-                state.protectDdl();
+                state.protectDdl(before);
             }
             return result;
         } catch (TarnException e) {

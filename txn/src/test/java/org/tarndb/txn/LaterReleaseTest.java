@@ -71,7 +71,9 @@ class LaterReleaseTest {
                     return record;
                 }
             };
-            db.pipeline().prepare(preparation, null).awaitConfirmed(db.database.env().waits());
+            db.pipeline()
+                    .prepare(preparation, null)
+                    .awaitConfirmed(db.database.env().waits());
         }
     }
 
@@ -100,7 +102,8 @@ class LaterReleaseTest {
         // A later release may need the files that look like the remains of a crash.
         files.createDirectories(DIRECTORY.resolve("tmp"));
         files.open(DIRECTORY.resolve("tmp/1.sort"), OpenMode.CREATE).close();
-        files.open(DIRECTORY.resolve("checkpoint/0000009999.run"), OpenMode.CREATE).close();
+        files.open(DIRECTORY.resolve("checkpoint/0000009999.run"), OpenMode.CREATE)
+                .close();
         Map<Path, String> before = contents(files, DIRECTORY);
         Path target = BackupFixture.newDirectory();
         for (Executable reader : new Executable[] {
@@ -124,17 +127,26 @@ class LaterReleaseTest {
     private static void assertRestoreRejects(BackupFixture source, String feature) {
         Map<Path, String> before = contents(source.files, REPOSITORY);
         Path target = BackupFixture.newDirectory();
-        assertUnsupported(ErrorCode.FILE_FORMAT_UNKNOWN, feature, () -> source.db
-                .database
-                .backups()
-                .restore(BackupFixture.LOCATION, RecoveryTarget.LATEST, target.toString(), BackupFixture.ALL, Cancellation.never()));
+        assertUnsupported(
+                ErrorCode.FILE_FORMAT_UNKNOWN,
+                feature,
+                () -> source.db
+                        .database
+                        .backups()
+                        .restore(
+                                BackupFixture.LOCATION,
+                                RecoveryTarget.LATEST,
+                                target.toString(),
+                                BackupFixture.ALL,
+                                Cancellation.never()));
         assertEquals(before, contents(source.files, REPOSITORY));
         assertNoDatabase(source.files, target);
     }
 
     /** Renumbers the first field of the catalog in a file that consists of identical sections. */
     private static void extendCatalog(BackupFixture source, SimulatedFileSystem files, Path file, int sections) {
-        byte[] catalog = CatalogCodec.encode(source.db.database.confirmedVersion().catalog());
+        byte[] catalog =
+                CatalogCodec.encode(source.db.database.confirmedVersion().catalog());
         byte[] bytes = files.contents(file);
         byte[] section = Arrays.copyOf(bytes, bytes.length / sections);
         int start = 0;
@@ -181,7 +193,11 @@ class LaterReleaseTest {
         try (BackupFixture source = new BackupFixture(1, TestStorage.LSM.options())) {
             source.write(20, 60);
             source.backUp(null);
-            extendCatalog(source, source.files, source.files.list(REPOSITORY.resolve("backups")).get(0), 1);
+            extendCatalog(
+                    source,
+                    source.files,
+                    source.files.list(REPOSITORY.resolve("backups")).get(0),
+                    1);
             assertRestoreRejects(source, CATALOG_FIELD);
         }
     }

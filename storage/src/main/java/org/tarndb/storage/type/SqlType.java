@@ -394,7 +394,7 @@ public abstract class SqlType {
 
     @Override
     public final int hashCode() {
-        return ((kind.ordinal() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
+        return ((kind.shortName().hashCode() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
     }
 
     /** Returns the type in SQL syntax, as PostgreSQL prints it. */

@@ -4,7 +4,6 @@ import static org.tarndb.storage.type.Representation.DOUBLE;
 import static org.tarndb.storage.type.Representation.LONG;
 import static org.tarndb.storage.type.Representation.OBJECT;
 
-
 /** A SQL type without its modifiers. Each constant documents the internal form of its values. */
 public enum TypeKind {
     /** {@code Boolean}. */
@@ -65,7 +64,14 @@ public enum TypeKind {
     final int length;
 
     /** The last four arguments are the {@code pg_type} columns. The OIDs are 0 if each type of the kind has its own. */
-    TypeKind(String sqlName, String shortName, Representation representation, char category, int oid, int arrayOid, int length) {
+    TypeKind(
+            String sqlName,
+            String shortName,
+            Representation representation,
+            char category,
+            int oid,
+            int arrayOid,
+            int length) {
         this.sqlName = sqlName;
         this.shortName = shortName;
         this.representation = representation;

@@ -38,7 +38,11 @@ public final class TypeOids {
     static {
         for (TypeKind kind : TypeKind.values()) {
             if (kind.oid != 0) {
-                add(kind.oid, kind.arrayOid, kind.length, kind == TypeKind.ROW ? SqlType.row(List.of()) : SqlType.of(kind));
+                add(
+                        kind.oid,
+                        kind.arrayOid,
+                        kind.length,
+                        kind == TypeKind.ROW ? SqlType.row(List.of()) : SqlType.of(kind));
             }
         }
         add(22, 0, -1, SqlType.INT2VECTOR);

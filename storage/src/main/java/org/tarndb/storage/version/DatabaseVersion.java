@@ -49,7 +49,8 @@ public final class DatabaseVersion {
 
     /** Returns the version of a new database, with no tables and CSN 0. */
     public static DatabaseVersion empty() {
-        return new DatabaseVersion(0, 0, new Catalogs(Catalog.empty(), IdMap.empty()), IdMap.empty(), IdMap.empty(), null);
+        return new DatabaseVersion(
+                0, 0, new Catalogs(Catalog.empty(), IdMap.empty()), IdMap.empty(), IdMap.empty(), null);
     }
 
     /** Returns this version's position in the commit order. */
@@ -106,7 +107,8 @@ public final class DatabaseVersion {
             result = declared;
             for (long tableId : incomplete.ids()) {
                 TableDef table = declared.table(tableId);
-                for (IndexVersion entries : Objects.requireNonNull(version.table(tableId)).indexes()) {
+                for (IndexVersion entries :
+                        Objects.requireNonNull(version.table(tableId)).indexes()) {
                     IndexDef index = table == null || entries.isComplete() ? null : table.index(entries.indexId());
                     if (index != null && index.isActive()) {
                         result = result.withIndex(index.withState(IndexState.BUILDING));
@@ -178,7 +180,8 @@ public final class DatabaseVersion {
     public DatabaseVersion withCatalog(Catalog changed) {
         return changed == catalog()
                 ? this
-                : new DatabaseVersion(csn, commitMicros, new Catalogs(changed, catalog.incomplete), positions, tables, changedTables);
+                : new DatabaseVersion(
+                        csn, commitMicros, new Catalogs(changed, catalog.incomplete), positions, tables, changedTables);
     }
 
     /** Returns the position at which a sequence resumes after recovery, or null if its counter is unused. */
@@ -195,7 +198,8 @@ public final class DatabaseVersion {
 
     /** Returns a copy with a counter's position set, or removed if it is null. */
     public DatabaseVersion withSequencePosition(long counterId, @Nullable SequencePosition position) {
-        return new DatabaseVersion(csn, commitMicros, catalog, positions.with(counterId, position), tables, changedTables);
+        return new DatabaseVersion(
+                csn, commitMicros, catalog, positions.with(counterId, position), tables, changedTables);
     }
 
     public DatabaseVersion withSequencePositions(Map<Long, SequencePosition> all) {
@@ -245,6 +249,12 @@ public final class DatabaseVersion {
     public DatabaseVersion withoutTable(long tableId) {
         return tables.get(tableId) == null
                 ? this
-                : new DatabaseVersion(csn, commitMicros, catalog.withTable(tableId, null), positions, tables.with(tableId, null), changedTables);
+                : new DatabaseVersion(
+                        csn,
+                        commitMicros,
+                        catalog.withTable(tableId, null),
+                        positions,
+                        tables.with(tableId, null),
+                        changedTables);
     }
 }

@@ -58,8 +58,7 @@ final class IdMap<V> {
         return ids;
     }
 
-    private static void compare(
-            @Nullable Object own, @Nullable Object theirs, int position, long id, List<Long> ids) {
+    private static void compare(@Nullable Object own, @Nullable Object theirs, int position, long id, List<Long> ids) {
         if (own == null || own == theirs) {
             return;
         }

@@ -152,7 +152,8 @@ class KeyCodecTest {
     @Test
     void randomValuesCoverEveryComparableType() {
         for (SqlType type : BuiltinTypes.all()) {
-            boolean covered = RandomValues.TYPES.stream().anyMatch(other -> other.baseType().kind() == type.kind());
+            boolean covered = RandomValues.TYPES.stream()
+                    .anyMatch(other -> other.baseType().kind() == type.kind());
             assertEquals(type.isComparable(), covered, type::toString);
         }
     }

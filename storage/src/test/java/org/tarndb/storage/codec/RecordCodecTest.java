@@ -27,7 +27,10 @@ class RecordCodecTest {
     sealed interface NewKinds {}
 
     @Stored(1)
-    record Old(@Stored(1) long id, @Stored(3) OldColor color, @Stored(9) String name) implements OldKinds {}
+    record Old(
+            @Stored(1) long id,
+            @Stored(3) OldColor color,
+            @Stored(9) String name) implements OldKinds {}
 
     @Stored(1)
     record New(

@@ -57,7 +57,7 @@ public class ActiveTransaction {
     /** Throws SCHEMA_CHANGED if the transaction's DDL cannot be applied to a catalog. */
     public final void checkPendingDdl(Catalog catalog) {
         Changes ddl = pendingDdl;
-        ddl.requireUnreferenced(ddl.applyTo(catalog));
+        ddl.requireUnreferenced(ddl.applyTo(catalog), 0);
     }
 
     /** Records a read of a prepared version; see {@link CommitPipeline#tipFor}. */

@@ -88,7 +88,8 @@ public final class ChangeApplier {
         SortedStore rows = changes.writeSet().changesOf(tableId);
         return rows.isEmpty()
                 ? data
-                : requireTable(applier.applyRows(base.withTable(tableId, data), table, rows, builtIndexIds, null), tableId);
+                : requireTable(
+                        applier.applyRows(base.withTable(tableId, data), table, rows, builtIndexIds, null), tableId);
     }
 
     /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
@@ -110,7 +111,7 @@ public final class ChangeApplier {
         for (CatalogChange change : changes.catalogChanges()) {
             version = apply(version, change);
         }
-        changes.requireUnreferenced(version.catalog());
+        changes.requireUnreferenced(version.catalog(), 0);
         WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -184,7 +185,8 @@ public final class ChangeApplier {
             return changed.withSequencePosition(set.counterId(), set.position());
         }
         if (change instanceof CatalogChange.PutObject put) {
-            return withoutReplacedCounter(changed, version.catalog().object(put.object().id()));
+            return withoutReplacedCounter(
+                    changed, version.catalog().object(put.object().id()));
         }
         if (change instanceof CatalogChange.DropObject drop) {
             return withoutReplacedCounter(changed, version.catalog().object(drop.id()));

@@ -94,10 +94,12 @@ public record Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map
     /**
      * Throws SCHEMA_CHANGED if a foreign key in the changed catalog references a dropped table. This check follows all
      * drops, because dropped tables may reference each other.
+     *
+     * @param first the position of the first catalog change to check
      */
-    public void requireUnreferenced(Catalog changed) {
-        for (CatalogChange change : catalogChanges) {
-            if (change instanceof CatalogChange.DropTable drop) {
+    public void requireUnreferenced(Catalog changed, int first) {
+        for (int i = first; i < catalogChanges.size(); i++) {
+            if (catalogChanges.get(i) instanceof CatalogChange.DropTable drop) {
                 drop.requireUnreferenced(changed);
             }
         }

@@ -34,8 +34,7 @@ record CheckpointProperties(
         for (TableDef table : version.catalog().tables()) {
             rowsCsns.put(table.id(), version.rowsCsn(table.id()));
         }
-        return new CheckpointProperties(
-                state.outcomes(), rowsCsns, version.sequencePositions(), state.position());
+        return new CheckpointProperties(state.outcomes(), rowsCsns, version.sequencePositions(), state.position());
     }
 
     byte[] encode() {

@@ -56,9 +56,10 @@ final class BlockingIndexBuild {
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
                 index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
-        Changes changed = rows.isEmpty() && !transaction.changes().builtIndexes().containsKey(def.id())
-                ? transaction.changes().with(change)
-                : transaction.changes().withEntries(change, def.id(), loaded);
+        Changes changed =
+                rows.isEmpty() && !transaction.changes().builtIndexes().containsKey(def.id())
+                        ? transaction.changes().with(change)
+                        : transaction.changes().withEntries(change, def.id(), loaded);
         if (def.unique() || def.shape().isComputed()) {
             SortedStore entries = withOwnRows(change, changed, def, loaded);
             if (def.unique()) {
@@ -74,8 +75,8 @@ final class BlockingIndexBuild {
             return loaded;
         }
         DatabaseVersion defined = tip.withCatalog(change.applyTo(transaction.withOwnChanges(tip.catalog())));
-        TableVersion after =
-                ChangeApplier.preview(defined, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
+        TableVersion after = ChangeApplier.preview(
+                defined, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
         IndexVersion version = after.index(index.id());
         return version == null ? loaded : version.entries();
     }

@@ -65,9 +65,7 @@ public final class Sequences {
             DatabaseVersion version = pipeline.tip();
             for (SequenceDef sequence : version.catalog().objects(SequenceDef.class)) {
                 long id = sequence.counterId();
-                counters.put(
-                        id,
-                        new Counter(id, storedPosition(version, sequence), null));
+                counters.put(id, new Counter(id, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;
         } finally {
@@ -368,8 +366,10 @@ public final class Sequences {
     }
 
     /** A commit that stores one position and, given the IDs of the live counters, discards those of the others. */
-    private record PositionCommit(long counterId, SequencePosition position, @Nullable Set<Long> liveCounterIds)
-            implements Preparation {
+    private record PositionCommit(
+            long counterId,
+            SequencePosition position,
+            @Nullable Set<Long> liveCounterIds) implements Preparation {
         @Override
         public DatabaseVersion applyTo(DatabaseVersion tip, KeyGuard guard) {
             DatabaseVersion version = tip.withSequencePosition(counterId, position);

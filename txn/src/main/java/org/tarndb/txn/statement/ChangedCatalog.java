@@ -44,7 +44,9 @@ final class ChangedCatalog {
             Catalog before = changed;
             changed = change.applyTo(before);
             // Indexes of a table that this transaction created stay readable: all rows are in the write set.
-            if (hidesBuiltIndexes && newBase.table(change.tableId()) != null && change.builtIndexId() != IndexDef.NO_INDEX) {
+            if (hidesBuiltIndexes
+                    && newBase.table(change.tableId()) != null
+                    && change.builtIndexId() != IndexDef.NO_INDEX) {
                 hiddenIndexIds.add(change.builtIndexId());
             }
             TableDef table = before.table(change.tableId());

@@ -422,14 +422,15 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /**
-     * Keeps online builds from invalidating the catalog changes, which could then not commit.
+     * Keeps online builds from invalidating the catalog changes since a mark, which could then not commit.
      *
      * @throws TarnException SCHEMA_CHANGED if a build that has already started conflicts with them
      */
-    public void protectDdl() {
+    public void protectDdl(Mark since) {
         context.pipeline.underLatch(() -> {
             changes.requireUnreferenced(
-                    withOwnChanges(context.pipeline.tipFor(this).catalog()));
+                    withOwnChanges(context.pipeline.tipFor(this).catalog()),
+                    since.changes.catalogChanges().size());
             setPendingDdl(changes.catalogChanges());
         });
     }
