@@ -196,7 +196,7 @@ final class Bootstrap {
         unsaved = true;
     }
 
-    /** Copies the database for a node whose log is intact, but ends before the leader's begins. */
+    /** Copies the database for a node that is too far behind or has a damaged run, but has an intact log. */
     void catchUp(Member leader, UUID cluster) throws IOException {
         copy(leader, cluster, true, 0);
     }

@@ -1,5 +1,7 @@
 package org.tarndb.replication;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.txn.replica.Replica;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.tarndb.storage.error.TarnException;
@@ -17,6 +19,8 @@ final class DiskMonitor {
     private final long ticksPerTimeout;
 
     private CompletableFuture<Void> probe = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> readRetry = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> checkpointRetry = CompletableFuture.completedFuture(null);
     private long ticks;
     private long flushedIndex;
     private long appliedIndex;
@@ -25,9 +29,12 @@ final class DiskMonitor {
     private long flushTick;
     private long applyTick;
     private long probeTick;
+    private long promotionTick;
     private long checkpointTick;
+    private long readTick;
 
     private volatile String problem = "";
+    private boolean damaged;
 
     DiskMonitor(NodeContext context, RaftLog log, Watermark watermark) {
         this.context = context;
@@ -42,14 +49,20 @@ final class DiskMonitor {
         return problem;
     }
 
-    void tick(boolean leader) {
+    /** Returns whether a run is corrupted, or has remained unreadable although the read was repeated. */
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void tick(boolean leader, boolean promoting) {
+        Replica replica = context.replica();
         ticks++;
         if (flushedIndex != log.getFlushIndex() || flushedIndex >= log.getNextIndex() - 1) {
             flushedIndex = log.getFlushIndex();
             flushTick = ticks;
         }
-        if (appliedIndex != context.replica().appliedIndex() || appliedIndex >= log.getLastCommittedIndex()) {
-            appliedIndex = context.replica().appliedIndex();
+        if (appliedIndex != replica.appliedIndex() || appliedIndex >= log.getLastCommittedIndex()) {
+            appliedIndex = replica.appliedIndex();
             applyTick = ticks;
         }
         if (probe.isDone()) {
@@ -59,17 +72,40 @@ final class DiskMonitor {
                 probe = CompletableFuture.runAsync(watermark::rewrite, context.executor());
             }
         }
-        TarnException error = context.replica().checkpointError();
-        if (error == null) {
-            checkpointTick = ticks;
+        TarnException readError = replica.damage();
+        TarnException checkpointError = replica.checkpointError();
+        promotionTick = promoting ? promotionTick : ticks;
+        readTick = readError != null ? readTick : ticks;
+        checkpointTick = checkpointError != null ? checkpointTick : ticks;
+
+        // An idle node would never find out that an error was temporary.
+        if (readRetry.isDone() && isRetryDue(readTick)) {
+            readRetry = CompletableFuture.runAsync(replica::probeRuns, context.executor());
         }
-        long oldest = ticks - STALL_TIMEOUTS * ticksPerTimeout;
-        if (Math.min(flushTick, probeTick) < oldest) {
+        if (checkpointRetry.isDone() && isRetryDue(checkpointTick)) {
+            checkpointRetry = CompletableFuture.runAsync(replica::checkpoint, context.executor());
+        }
+
+        damaged = readError != null && (readError.code() == ErrorCode.FILE_CORRUPTED || isStalled(readTick));
+        if (readError != null && damaged) {
+            problem = readError.primaryMessage();
+        } else if (isStalled(flushTick) || isStalled(probeTick)) {
             problem = "a write to the disk has not completed";
-        } else if (error != null && checkpointTick < oldest) {
-            problem = error.primaryMessage();
+        } else if (checkpointError != null && isStalled(checkpointTick)) {
+            problem = checkpointError.primaryMessage();
+        } else if (isStalled(promotionTick)) {
+            problem = "the promotion to leader has not completed";
         } else {
-            problem = applyTick < oldest ? "applying log entry " + (appliedIndex + 1) + " has not completed" : "";
+            problem = isStalled(applyTick) ? "applying log entry " + (appliedIndex + 1) + " has not completed" : "";
         }
+    }
+
+    private boolean isStalled(long lastTick) {
+        return ticks - lastTick > STALL_TIMEOUTS * ticksPerTimeout;
+    }
+
+    /** Returns true every other election timeout after the tick. */
+    private boolean isRetryDue(long lastTick) {
+        return ticks > lastTick && (ticks - lastTick) % (2 * ticksPerTimeout) == 0;
     }
 }

@@ -34,6 +34,7 @@ final class LogDirectory {
     private final Path segments;
     private final Path membershipFile;
     private final Path watermarkFile;
+    private final Path damageMarker;
 
     /**
      * The content of the membership file.
@@ -50,6 +51,7 @@ final class LogDirectory {
         this.segments = storage.resolve("current");
         this.membershipFile = path.resolve("membership");
         this.watermarkFile = path.resolve("watermark");
+        this.damageMarker = path.resolve("damaged-run");
     }
 
     /** Returns the directories of the clusters in which the node has run a Raft server. */
@@ -68,6 +70,33 @@ final class LogDirectory {
 
     Path path() {
         return path;
+    }
+
+    /** Sets aside the logs of the clusters that this one has replaced, so that the node can never rejoin them. */
+    void retireOthers(NodeConfig config) {
+        for (LogDirectory other : used(config)) {
+            if (!other.path.equals(path)) {
+                files.rename(other.storage, other.path.resolve("retired"));
+                files.syncDirectory(other.path);
+            }
+        }
+    }
+
+    boolean hasDamageMarker() {
+        return files.exists(damageMarker);
+    }
+
+    /** Records whether the next start must verify the runs. A failure is ignored, because the disk is suspect. */
+    void setDamageMarker(boolean present) {
+        try {
+            if (present) {
+                replace(damageMarker, new byte[0]);
+            } else {
+                deleteIfExists(damageMarker);
+            }
+        } catch (TarnException e) {
+            // The next read of the run finds the damage again.
+        }
     }
 
     /** Returns the result of reading a file, or nothing if the file is damaged. */

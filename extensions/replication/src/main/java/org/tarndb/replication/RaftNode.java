@@ -1,5 +1,6 @@
 package org.tarndb.replication;
 
+import org.tarndb.storage.error.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -75,6 +76,7 @@ final class RaftNode implements AutoCloseable {
     private long previousCheckpointIndex;
 
     private long purgedIndex;
+    private CompletableFuture<Void> promotion = CompletableFuture.completedFuture(null);
 
     private long observedIndex;
     private int stalledTicks;
@@ -105,19 +107,21 @@ final class RaftNode implements AutoCloseable {
 
     /** Does the periodic work. Called by one thread. */
     void tick(LogPosition checkpointed) {
-        promoteIfDue();
         peers.poll(others());
         service.endTransfers(peers);
         replica.setLeader(describeLeader());
         truncate(checkpointed);
-        disk.tick(division.getInfo().isLeader());
+        disk.tick(division.getInfo().isLeader(), !promotion.isDone());
         if (!disk.problem().isEmpty() && successor().isPresent()) {
             resign();
+        } else if (promotion.isDone()) {
+            promotion.join(); // Throws the error of a failed promotion.
+            promoteIfDue();
         }
     }
 
     /** Ends any leadership without writing to the disk. A failed attempt is not reported. */
-    void resign() {
+    private void resign() {
         try {
             handOver(context.closing());
         } catch (IOException handOverFailed) {
@@ -137,7 +141,8 @@ final class RaftNode implements AutoCloseable {
                 && System.nanoTime() - victory.nanos() >= LEASE_NANOS
                 && info.isLeader()
                 && info.getCurrentTerm() == victory.term()) {
-            replica.promote(victory.term());
+            // A promotion reads tables, so it can hang.
+            promotion = CompletableFuture.runAsync(() -> replica.promote(victory.term()), context.executor());
         }
     }
 
@@ -184,7 +189,8 @@ final class RaftNode implements AutoCloseable {
 
     private String problem() {
         TarnException damage = replica.damage();
-        return damage != null ? damage.primaryMessage() : disk.problem();
+        // Corruption is reported without waiting for a tick, so that no peer chooses this node as its source.
+        return damage != null && damage.code() == ErrorCode.FILE_CORRUPTED ? damage.primaryMessage() : disk.problem();
     }
 
     /**
@@ -202,6 +208,16 @@ final class RaftNode implements AutoCloseable {
             stalledTicks = 0;
         }
         return machine.isBehind() || ++stalledTicks > MAX_STALLED_TICKS;
+    }
+
+    /** Returns whether this node has a damaged run, and another node leads and reports no error. */
+    boolean isRepairable() {
+        return disk.isDamaged()
+                && others().stream()
+                        .filter(member -> member.equals(leader()))
+                        .map(peers::status)
+                        .anyMatch(node -> node.role() == NodeStatus.Role.LEADER
+                                && node.error().isEmpty());
     }
 
     boolean isTransferringTo(Member node) {
@@ -329,6 +345,10 @@ final class RaftNode implements AutoCloseable {
 
     private long fetchReadIndex() {
         try {
+            TarnException damage = replica.damage();
+            if (damage != null) {
+                throw new IOException(damage);
+            }
             Member leader = leader();
             if (leader == null) {
                 throw new IOException("no leader is known");
@@ -461,6 +481,9 @@ final class RaftNode implements AutoCloseable {
         closeServer();
         watermark.close();
         service.close();
+        if (replica.damage() != null && !others().isEmpty()) {
+            directory.setDamageMarker(true);
+        }
     }
 
     /**

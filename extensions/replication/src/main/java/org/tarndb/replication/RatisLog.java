@@ -80,12 +80,12 @@ final class RatisLog implements ReplicatedLog {
     public int storedMemberCount() {
         // A node that is being recovered, or that has another node's directory, must not give up its database.
         return LogDirectory.used(config).stream()
-                .map(directory -> LogDirectory.ifIntact(directory::readMembership)
-                        .orElse(new LogDirectory.Membership(config.self, config.peers)))
-                .mapToInt(stored -> stored.self().equals(config.self)
-                                && config.options.lostCluster().isEmpty()
-                        ? stored.members().size()
-                        : 1)
+                .mapToInt(directory -> {
+                    LogDirectory.Membership stored = LogDirectory.ifIntact(directory::readMembership)
+                            .orElse(new LogDirectory.Membership(config.self, config.peers));
+                    boolean lost = directory.path().endsWith(config.options.lostCluster());
+                    return stored.self().equals(config.self) && !lost ? stored.members().size() : 1;
+                })
                 .min()
                 .orElse(0);
     }
@@ -97,8 +97,11 @@ final class RatisLog implements ReplicatedLog {
         Bootstrap bootstrap = new Bootstrap(context());
         bootstrap.validate();
         bootstrap.recoverIfRequested();
-        replica.probeRuns();
         if (replica.position() != null) {
+            replica.probeRuns();
+            if (directory().hasDamageMarker()) {
+                replica.verifyRuns();
+            }
             startNode(bootstrap);
         } else if (LogDirectory.used(config).isEmpty()) {
             placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
@@ -161,11 +164,7 @@ final class RatisLog implements ReplicatedLog {
             throw new IOException(failure);
         }
         Member leader = running.leader();
-        if (replica().damage() != null && running.members().size() > 1) {
-            running.resign();
-            stopNode("");
-            startNode(bootstrap);
-        } else if (running.isBehind() && leader != null) {
+        if ((running.isBehind() || running.isRepairable()) && leader != null) {
             stopNode("");
             bootstrap.catchUp(leader, Objects.requireNonNull(id()));
         } else {
@@ -176,7 +175,7 @@ final class RatisLog implements ReplicatedLog {
     /** Starts the Raft server, unless the node must first copy the database because it is damaged. */
     private void startNode(Bootstrap bootstrap) {
         bootstrap.save();
-        LogDirectory directory = new LogDirectory(config, Objects.requireNonNull(id()));
+        LogDirectory directory = directory();
         LogPosition checkpoint = Objects.requireNonNull(checkpointed);
         try {
             directory.recover(checkpoint);
@@ -193,19 +192,25 @@ final class RatisLog implements ReplicatedLog {
             List<Member> members = directory.readMembership().members();
             members.forEach(member -> config.requireSecure(member.address()));
             replica().deleteDamagedFiles();
+            directory.retireOthers(config);
+            directory.setDamageMarker(members.size() > 1 && replica().damage() != null);
             stopNode(problem);
             node = new RaftNode(context(), checkpoint, directory, members);
         }
     }
 
+    private LogDirectory directory() {
+        return new LogDirectory(config, Objects.requireNonNull(id()));
+    }
+
+    /** Returns the damage that keeps the Raft server from running, or null. */
     private @Nullable TarnException damage() {
-        TarnException error = logDamage;
-        return error != null ? error : replica().damage();
+        return logDamage == null && replica().isBlockedByDamage() ? replica().damage() : logDamage;
     }
 
     /** Returns why no Raft server is running, starting with any damage. */
     private String describeProblem() {
-        TarnException damage = damage();
+        TarnException damage = logDamage != null ? logDamage : replica().damage();
         return Stream.of(damage == null ? "" : damage.primaryMessage(), problem)
                 .filter(text -> !text.isEmpty())
                 .distinct()

@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import java.util.Objects;
+import java.nio.file.StandardCopyOption;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +56,8 @@ import org.tarndb.txn.commit.LogPosition;
 @Execution(ExecutionMode.CONCURRENT)
 class DiskFaultTest {
     private static final List<String> NODES = List.of("a", "b", "c");
-    private static final String OPTIONS = ";cache_size=1kB";
+    private static final String OPTIONS = ";cache_size=1kB;default_engine=lsm";
+    private static final String RUN = ".*\\.run";
     private static final String COUNT = "SELECT count(v) FROM t";
 
     private final Path directory;
@@ -274,7 +279,7 @@ class DiskFaultTest {
     void nodeRepairsTruncatedZeroedAndMissingFiles() throws Exception {
         startWithRows();
         List<String> patterns =
-                List.of("watermark", ".*\\.run", ".*\\.manifest", "tarn.identity", "membership", ".*\\.run");
+                List.of("watermark", RUN, ".*\\.manifest", "tarn.identity", "membership", RUN);
         for (int i = 0; i < patterns.size(); i++) {
             String node = cluster.followers().get(0);
             cluster.stop(node);
@@ -295,17 +300,129 @@ class DiskFaultTest {
     void leaderWithDamagedRunRepairsItselfWhileRunning() throws Exception {
         startWithRows();
         String leader = cluster.leader();
-        try (RandomAccessFile run =
-                new RandomAccessFile(file(leader, ".*\\.run").toFile(), "rw")) {
-            run.seek(100);
-            run.write(new byte[100]);
-        }
-        cluster.run(leader, "SET read_consistency = stale");
-        assertFails("XX001", "checksum mismatch", () -> cluster.run(leader, COUNT));
-        cluster.run(leader, "RESET read_consistency");
+        damageRun(leader);
+        assertScanFails(leader, "XX001");
         cluster.awaitLocal(leader, "role IN ('LEADER', 'FOLLOWER') AND error IS NULL");
         insertUpTo(1010);
         assertRows(1010);
+    }
+
+    private void damageRun(String node) throws Exception {
+        try (RandomAccessFile run = new RandomAccessFile(file(node, RUN).toFile(), "rw")) {
+            run.seek(100);
+            run.write(new byte[100]);
+        }
+    }
+
+    private void assertScanFails(String node, String sqlState) throws Exception {
+        cluster.run(node, "SET read_consistency = stale");
+        assertFails(sqlState, ".run", () -> cluster.run(node, COUNT));
+        cluster.run(node, "RESET read_consistency");
+    }
+
+    @Test
+    void nodeRemembersDamagedRunUntilItCanRepairIt() throws Exception {
+        startWithRows();
+        cluster.stop("b");
+        cluster.stop("c");
+        damageRun("a");
+        assertScanFails("a", "XX001");
+        cluster.stop("a");
+        start("a");
+        assertEquals("1", cluster.local("a", "(error LIKE '%checksum mismatch%')::int"));
+        start("b");
+        assertEquals("1000", cluster.run(insertUpTo(1000), COUNT));
+        cluster.assertReads("1000", "a", COUNT);
+        assertEquals(List.of(), files("a", "damaged-run"));
+    }
+
+    @Test
+    void clusterServesOtherTablesIfEveryCopyOfARunIsDamaged() throws Exception {
+        startWithRows();
+        for (String node : NODES) {
+            damageRun(node);
+        }
+        for (String node : NODES) {
+            assertScanFails(node, "XX001");
+        }
+        for (String node : NODES) {
+            cluster.stop(node);
+        }
+        cluster.startAll("abc", OPTIONS);
+        cluster.write("DROP TABLE IF EXISTS t");
+        for (String node : NODES) {
+            cluster.awaitLocal(node, "role IN ('LEADER', 'FOLLOWER') AND error IS NULL");
+        }
+    }
+
+    @Test
+    void idleNodeForgetsTemporaryErrors() throws Exception {
+        cluster.startAll("a", OPTIONS + ";limbo_timeout=60s");
+        cluster.run("a", "CREATE TABLE t AS SELECT generate_series(1, 1000) AS v");
+        cluster.run("a", "CHECKPOINT");
+        Path run = file("a", RUN);
+        Path moved = Files.move(run, directory.resolve("moved"));
+        Files.createDirectory(run);
+        assertScanFails("a", "58030");
+        cluster.awaitLocal("a", "error IS NOT NULL");
+        Files.move(moved, run, StandardCopyOption.REPLACE_EXISTING);
+        cluster.awaitLocal("a", "error IS NULL");
+
+        cluster.run("a", "INSERT INTO t VALUES (0)");
+        Path checkpoints = Objects.requireNonNull(run.getParent());
+        Files.move(checkpoints, moved);
+        assertThrows(SQLException.class, () -> cluster.run("a", "CHECKPOINT"));
+        Files.move(moved, checkpoints);
+        cluster.await(() -> cluster.run("a", "SELECT checkpoint_error FROM information_schema.tarn_database")
+                .equals("null"));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void leaderThatHangsDuringPromotionIsReplaced() throws Exception {
+        cluster.startAll("abc", OPTIONS);
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 'a' AS v");
+        String hung = cluster.followers().get(0);
+        cluster.awaitLocal(hung, "csn = " + cluster.local(cluster.leader(), "csn"));
+        cluster.run(hung, "CHECKPOINT");
+        // A promotion reads the highest row ID, and opening a pipe blocks until it has a writer.
+        Path run = file(hung, RUN);
+        Files.delete(run);
+        assertEquals(0, new ProcessBuilder("mkfifo", run.toString()).start().waitFor());
+        try {
+            cluster.write("SELECT tarn_cluster_transfer('" + hung + "')");
+            cluster.awaitLocal(hung, "coalesce(error, '') LIKE '%promotion%'");
+            assertNotEquals(hung, cluster.write("CREATE TABLE IF NOT EXISTS u (v int)"));
+        } finally {
+            new RandomAccessFile(run.toFile(), "rw").close();
+        }
+    }
+
+    @Test
+    void recoveredNodeNeverRejoinsTheLostCluster() throws Exception {
+        startWithRows();
+        String recover = ";recover_cluster=" + clusterId("a");
+        for (String node : NODES) {
+            cluster.stop(node);
+        }
+        cluster.start("a", "abc", recover);
+        cluster.start("d", "ad", "");
+        cluster.write("SELECT tarn_cluster_add('d', '" + cluster.address("d") + "')");
+        insertUpTo(1010);
+        cluster.assertReads("1010", "d", COUNT);
+        cluster.stop("d");
+        cluster.stop("a");
+        Files.delete(file("a", "tarn.identity"));
+
+        start("b");
+        start("c");
+        cluster.leader();
+        assertFails("08001", "does not belong to cluster", () -> start("a"));
+        cluster.stop("b");
+        cluster.stop("c");
+        cluster.start("d", "ad", "");
+        cluster.start("a", "ad", recover);
+        cluster.assertReads("1010", "a", COUNT);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -48,7 +49,11 @@ public final class Run {
     /** Updated without synchronization, because it is only a hint. */
     private int consecutiveHits;
 
-    private volatile @Nullable TarnException readError;
+    private volatile @Nullable TarnException corruption;
+    private final AtomicReference<@Nullable FailedRead> failedRead = new AtomicReference<>();
+
+    /** An I/O error, which may be temporary. */
+    private record FailedRead(PageHandle page, TarnException error) {}
 
     Run(RunDirectory directory, RunFile file, RunSummary summary) {
         this.directory = directory;
@@ -107,23 +112,26 @@ public final class Run {
 
     /** Returns whether a read has found corruption since the database was opened. */
     public boolean isDamaged() {
-        TarnException error = readError;
-        return error != null && error.code() == ErrorCode.FILE_CORRUPTED;
+        return corruption != null;
     }
 
     /** Returns the FILE_CORRUPTED or IO_ERROR error of an earlier read, or null. */
     public @Nullable TarnException readError() {
-        return readError;
+        FailedRead failed = failedRead.get();
+        return corruption != null || failed == null ? corruption : failed.error;
     }
 
-    /** Reads the root block, which ends the file, so that {@link #readError} reports a truncated or zeroed file. */
+    /**
+     * Updates {@link #readError}. Repeats the read that had an I/O error, or else reads the root block, which ends the
+     * file and so reveals truncation.
+     */
     public void probe() {
+        FailedRead failed = failedRead.get();
         try {
-            readRoot();
+            readPage(failed == null ? summary.root() : failed.page);
+            failedRead.compareAndSet(failed, null);
         } catch (TarnException e) {
-            if (readError == null) {
-                throw e;
-            }
+            FileErrors.requireDamage(e);
         }
     }
 
@@ -256,7 +264,7 @@ public final class Run {
                     "checksum mismatch in run block");
             return PageCompressor.decompress(stored);
         } catch (TarnException e) {
-            throw record(e);
+            throw record(e, handle);
         } finally {
             Reference.reachabilityFence(this); // A sweep deletes the file of an unreachable run.
         }
@@ -360,15 +368,19 @@ public final class Run {
 
     private void require(boolean condition, long offset, String problem) {
         if (!condition) {
-            throw record(FileErrors.corruptedAt(file.path, offset, problem));
+            throw record(FileErrors.corruptedAt(file.path, offset, problem), summary.root());
         }
     }
 
-    private TarnException record(TarnException error) {
-        if (error.code() == ErrorCode.FILE_CORRUPTED || (error.code() == ErrorCode.IO_ERROR && !isDamaged())) {
-            readError = error;
-            directory.hasReadErrors = true;
+    private TarnException record(TarnException error, PageHandle page) {
+        if (error.code() == ErrorCode.FILE_CORRUPTED) {
+            corruption = error;
+        } else if (error.code() == ErrorCode.IO_ERROR) {
+            failedRead.set(new FailedRead(page, error));
+        } else {
+            return error;
         }
+        directory.hasReadErrors = true;
         return error;
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.replica;
 
+import org.tarndb.storage.format.FileErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,7 @@ public final class Replica {
 
     private volatile @Nullable TarnException failure;
 
-    /** The read error of a run that has interrupted {@link #apply}, which cannot continue until {@link #install}. */
+    /** The read error of a run that has interrupted {@link #apply}. */
     private volatile @Nullable TarnException applyDamage;
 
     /** The last term in which this node can no longer start leading. Guarded by the commit latch. */
@@ -126,10 +127,24 @@ public final class Replica {
                 .orElse(null);
     }
 
-    /** Reads one block of each run, so that {@link #damage} reports truncated and zeroed files. */
+    /** Returns whether damage has interrupted {@link #apply}, which cannot continue until {@link #install}. */
+    public boolean isBlockedByDamage() {
+        return applyDamage != null;
+    }
+
+    /** Reads one block of each run, so that {@link #damage} reports truncated files and forgets temporary errors. */
     public void probeRuns() {
         try (Pin pin = context.stores.pin()) {
             runs().forEach(Run::probe);
+        }
+    }
+
+    /** Reads all runs completely, up to the first {@link #damage}. */
+    public void verifyRuns() {
+        try (Pin pin = context.stores.pin()) {
+            runs().forEach(run -> run.verify(null, () -> {}));
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e);
         }
     }
 
