@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.Stream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -166,6 +168,39 @@ class BackupTest {
         }
         try (Connection backup = connect("kept")) {
             assertEquals(10L, Sql.column(backup, "SELECT count(*) FROM account").get(0));
+        }
+    }
+
+    @Test
+    void locationRejectsOtherDatabasesAndCopies() throws Exception {
+        String archive = "SET DATABASE archive '" + temporary.resolve("backups") + "'";
+        String backup = "BACKUP TO '" + temporary.resolve("backups") + "'";
+        try (Connection connection = connect("db");
+                Connection other = connect("other")) {
+            Sql.run(connection, archive);
+            Sql.column(connection, backup);
+            Sql.assertState("42710", () -> Sql.run(other, archive));
+        }
+        try (Stream<Path> files = Files.walk(temporary.resolve("db"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, temporary.resolve("copy").resolve(temporary.resolve("db").relativize(file)));
+            }
+        }
+        try (Connection copy = connect("copy")) {
+            Sql.assertState("42710", () -> Sql.run(copy, archive));
+            Sql.assertState("42710", () -> Sql.column(copy, backup));
+            Sql.run(copy, "CREATE TABLE t (v int)");
+            Sql.run(copy, "CHECKPOINT");
+            Sql.await(() -> Sql.column(copy, "SELECT archive_error FROM information_schema.tarn_database")
+                    .toString()
+                    .contains("belongs to the database in"));
+            try (Stream<Path> nodes = Files.list(temporary.resolve("backups/nodes"))) {
+                Files.delete(nodes.findAny().orElseThrow());
+            }
+            assertEquals(List.of(2L), Sql.column(copy, backup));
+        }
+        try (Connection original = connect("db")) {
+            Sql.assertState("42710", () -> Sql.column(original, backup));
         }
     }
 

@@ -427,11 +427,44 @@ class BackupTest {
     @Test
     void failedRetentionReportsCompleteBackup() {
         try (BackupFixture source = archiving(1, LSM)) {
-            flip(source.files, filesIn(source, "backups").get(0), 30);
-            assertFails(
-                    ErrorCode.FILE_CORRUPTED,
-                    "backup 2 is complete",
-                    () -> source.backUp(new RetentionPolicy(2, null)));
+            source.files.fail(Operation.DELETE, "/backups/backups/**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
+            assertFails(ErrorCode.IO_ERROR, "backup 2 is complete", () -> source.backUp(new RetentionPolicy(1, null)));
+        }
+    }
+
+    @Test
+    void retentionDoesNotCountDamagedBackups() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            source.write(40, 60);
+            source.pass(10);
+            source.backUp(null);
+            flip(source.files, filesIn(source, "backups").get(1), 30);
+            source.backUp(new RetentionPolicy(2, null));
+            assertEquals(List.of("backup 2"), source.check());
+            assertEquals(source.csn(), source.restore(new RecoveryTarget(1L, null, null)));
+            source.backUp(new RetentionPolicy(2, null));
+            assertEquals(List.of(3L, 4L), source.list().stream().map(BackupInfo::id).toList());
+        }
+    }
+
+    @Test
+    void noticesLossOfNewestArchiveFiles() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            long backupCsn = source.csn();
+            for (int i = 0; i < 2; i++) {
+                source.pass(10);
+                source.write(3, 60);
+            }
+            source.pass(10);
+            assertEquals(1, filesIn(source, "archived").size());
+            Executable restore = () -> source.restore(RecoveryTarget.LATEST);
+            source.files.delete(archiveFileAfter(source, backupCsn + 1));
+            assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "commit is CSN " + (backupCsn + 1) + " at", restore);
+            filesIn(source, "archive").forEach(source.files::delete);
+            assertFails(ErrorCode.RECOVERY_TARGET_UNREACHABLE, "commit is CSN " + backupCsn + " at", restore);
+            assertEquals(List.of("archive"), source.check());
+            source.backUp(null);
+            assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
         }
     }
 

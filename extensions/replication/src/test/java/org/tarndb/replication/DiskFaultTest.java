@@ -381,7 +381,7 @@ class DiskFaultTest {
     @DisabledOnOs(OS.WINDOWS)
     void leaderThatHangsDuringPromotionIsReplaced() throws Exception {
         cluster.startAll("abc", OPTIONS);
-        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 'a' AS v");
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT generate_series(1, 1000) AS v");
         String hung = cluster.followers().get(0);
         cluster.awaitLocal(hung, "csn = " + cluster.local(cluster.leader(), "csn"));
         cluster.run(hung, "CHECKPOINT");

@@ -1,5 +1,7 @@
 package org.tarndb.txn.backup;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -44,9 +46,13 @@ final class ArchiveReader implements AutoCloseable {
         this.repository = repository;
         this.temporary = temporary;
         this.point = start;
+        // In this order, a concurrent upload does not look like a lost file.
+        Optional<CommitPoint> archived = repository.lastArchived();
         unread.addAll(repository.archiveFiles());
         unread.stream().sorted(LATEST_FIRST).forEach(file -> starts.putIfAbsent(file.previous(), file));
-        this.end = unread.stream().min(LATEST_FIRST).map(ArchiveFile::last).orElse(null);
+        this.end = Stream.concat(archived.stream(), unread.stream().map(ArchiveFile::last))
+                .max(Comparator.naturalOrder())
+                .orElse(null);
     }
 
     /** Returns the commit of the last record that was read. */

@@ -50,10 +50,10 @@ public final class Archiver implements AutoCloseable {
     private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     final ExternalAccess access;
+    final DatabaseFiles database;
 
     private final Env env;
     private final FileSystem files;
-    private final DatabaseFiles database;
     private final Supplier<UUID> ownerId;
     private final Path unsealed;
 
@@ -306,11 +306,14 @@ public final class Archiver implements AutoCloseable {
         }
         if (repository != null && location != null && !batch.isEmpty()) {
             location.authorize(access, files);
-            repository.claim(ownerId.get());
+            repository.claim(ownerId.get(), database);
         }
         for (ArchiveFile file : batch) {
             if (repository != null) {
                 repository.store.putFile(file.key(), pathOf(file));
+                if (file.equals(batch.get(batch.size() - 1))) {
+                    repository.markArchived(file.last());
+                }
             }
             forget(file);
         }

@@ -274,7 +274,7 @@ final class BackupJob implements AutoCloseable {
         long firstCsn = repository.archiveFiles().stream()
                 .mapToLong(file -> file.previous().csn())
                 .min()
-                .orElse(-1);
+                .orElseGet(() -> repository.lastArchived().map(CommitPoint::csn).orElse(-1L));
         if (firstCsn >= 0) {
             checkArchive(backups, firstCsn, results);
         }

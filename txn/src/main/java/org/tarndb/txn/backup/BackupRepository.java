@@ -1,5 +1,11 @@
 package org.tarndb.txn.backup;
 
+import org.tarndb.storage.format.FileErrors;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
+import org.tarndb.storage.env.UserPath;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,10 +44,13 @@ final class BackupRepository implements AutoCloseable {
 
     private static final String OWNER = "owner";
     private static final String BACKUPS = "backups";
+    private static final String NODES = "nodes";
+    private static final String ARCHIVED = "archived";
     private static final String LOCKS = "locks";
     private static final SectionType DESCRIPTOR = new SectionType("TARN-BAK", 1, "backup descriptor");
     private static final Pattern BACKUP_NAME =
             Pattern.compile("(\\d{10,18})-(\\d{1,18})-" + CommitPoint.NAME + "\\.backup");
+    private static final Pattern POINT_NAME = Pattern.compile(CommitPoint.NAME);
     private static final Pattern RUN_NAME = Pattern.compile("[0-9a-f-]+\\.run");
     private static final Duration LEASE = Duration.ofMinutes(20);
     private static final Duration RENEWAL = Duration.ofMinutes(1);
@@ -68,25 +77,72 @@ final class BackupRepository implements AutoCloseable {
         this.store = authorized.open(access, env, cancellation);
     }
 
-    /** Makes a database the owner of an empty location. Throws BACKUP_TARGET_NOT_EMPTY if it is otherwise in use. */
-    void claim(UUID databaseId) {
-        String owner = databaseId.toString();
-        boolean isNew =
-                owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet());
+    /**
+     * Makes a database the owner of an empty location, and records its directory. Throws like {@link #requireAvailable}.
+     *
+     * @param node the database's files, or null if it is in memory
+     */
+    void claim(UUID databaseId, @Nullable DatabaseFiles node) {
+        String ownerKey = OWNER + "/" + databaseId;
+        boolean isNew = isEmpty();
         if (isNew) {
-            store.put(OWNER + "/" + owner, new byte[0]);
+            store.put(ownerKey, new byte[0]);
         }
         Set<String> owners = owners();
-        if (!owners.equals(Set.of(owner))) {
+        if (!owners.equals(Set.of(databaseId.toString()))) {
             if (isNew) { // An established owner never withdraws in favor of a late competitor.
-                store.delete(OWNER + "/" + owner);
+                store.delete(ownerKey);
             }
+            throw inUse(owners);
+        }
+        if (node != null && !checkDirectory(node)) {
+            store.put(NODES + "/" + node.databaseId(), realPath(node).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Throws BACKUP_TARGET_NOT_EMPTY unless the location is empty or belongs to this database. Writes nothing. */
+    void requireAvailable(UUID databaseId, DatabaseFiles node) {
+        if (!isEmpty()) {
+            Set<String> owners = owners();
+            if (!owners.equals(Set.of(databaseId.toString()))) {
+                throw inUse(owners);
+            }
+            checkDirectory(node);
+        }
+    }
+
+    private boolean isEmpty() {
+        return owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet());
+    }
+
+    private TarnException inUse(Set<String> owners) {
+        return new TarnException(
+                        ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                        "backup location \"" + address + "\" "
+                                + (owners.isEmpty() ? "is not empty" : "belongs to another database"))
+                .withHint("Specify a new location. A restored database cannot use that of its original.");
+    }
+
+    /** Rejects a copy of a database's files, which has the same ID. Returns false if no directory is recorded yet. */
+    private boolean checkDirectory(DatabaseFiles node) {
+        if (!completed(NODES).contains(node.databaseId().toString())) {
+            return false;
+        }
+        String key = NODES + "/" + node.databaseId();
+        String recorded = new String(readAll(key), StandardCharsets.UTF_8);
+        if (!recorded.equals(realPath(node))) {
             throw new TarnException(
                             ErrorCode.BACKUP_TARGET_NOT_EMPTY,
-                            "backup location \"" + address + "\" "
-                                    + (owners.isEmpty() ? "is not empty" : "belongs to another database"))
-                    .withHint("Specify a new location. A restored database cannot use that of its original.");
+                            "backup location \"" + address + "\" belongs to the database in \"" + recorded + "\"")
+                    .withDetail("The database in \"" + realPath(node) + "\" was copied or moved from there.")
+                    .withHint("If it was moved, delete \"" + key + "\" in the backup location.");
         }
+        return true;
+    }
+
+    private static String realPath(DatabaseFiles node) {
+        return Objects.requireNonNullElse(UserPath.resolveLinks(node.directory()), node.directory())
+                .toString();
     }
 
     private Set<String> owners() {
@@ -246,6 +302,26 @@ final class BackupRepository implements AutoCloseable {
                 .toList();
     }
 
+    /** Records that the archive has reached a commit, so that the loss of its newest files can be detected. */
+    void markArchived(CommitPoint last) {
+        store.put(ARCHIVED + "/" + last.name(), new byte[0]);
+        archivedPoints()
+                .filter(point -> point.compareTo(last) < 0)
+                .forEach(point -> store.delete(ARCHIVED + "/" + point.name()));
+    }
+
+    /** Returns the latest commit that {@link #markArchived} has recorded. */
+    Optional<CommitPoint> lastArchived() {
+        return archivedPoints().max(Comparator.naturalOrder());
+    }
+
+    private Stream<CommitPoint> archivedPoints() {
+        return store.list(ARCHIVED).keySet().stream()
+                .map(POINT_NAME::matcher)
+                .filter(Matcher::matches)
+                .map(name -> CommitPoint.parse(name, 1));
+    }
+
     /** Returns the size of the archive files that end after a commit. */
     long archiveBytesAfter(CommitPoint point) {
         return store.list(ARCHIVE).entrySet().stream()
@@ -256,9 +332,16 @@ final class BackupRepository implements AutoCloseable {
                 .sum();
     }
 
-    /** Deletes the backups outside a policy, and the files that no other backup needs. Requires the lock. */
+    /**
+     * Deletes the backups outside a policy, and the files that no other backup needs. A backup with a damaged descriptor
+     * cannot be restored, so it neither counts nor keeps files. Requires the lock.
+     */
     void expire(RetentionPolicy policy) {
-        List<BackupInfo> backups = requireBackups();
+        List<BackupInfo> all = requireBackups();
+        List<BackupInfo> backups = all.stream().filter(this::isIntact).toList();
+        if (backups.isEmpty()) {
+            throw FileErrors.corrupted("all backups in \"" + address + "\" are damaged");
+        }
         int first = Math.max(0, backups.size() - policy.versions());
         Duration age = policy.age();
         // Recovery to the start of the period needs the last backup before it.
@@ -279,7 +362,7 @@ final class BackupRepository implements AutoCloseable {
         List<BackupInfo> retained = backups.subList(first, backups.size());
         Set<String> neededRuns = new HashSet<>();
         retained.forEach(backup -> neededRuns.addAll(read(backup).runNames().values()));
-        backups.subList(0, first).forEach(backup -> delete(keyOf(backup)));
+        all.subList(0, all.indexOf(retained.get(0))).forEach(backup -> delete(keyOf(backup)));
         deleteIf(BACKUPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
         deleteIf(RUNS, name -> !neededRuns.contains(name));
         deleteIf(
@@ -288,6 +371,18 @@ final class BackupRepository implements AutoCloseable {
                         .filter(file ->
                                 retained.stream().allMatch(backup -> file.last().isWithin(backup.point())))
                         .isPresent());
+    }
+
+    private boolean isIntact(BackupInfo backup) {
+        try {
+            read(backup);
+            return true;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.FILE_CORRUPTED) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private void deleteIf(String folder, Predicate<String> names) {

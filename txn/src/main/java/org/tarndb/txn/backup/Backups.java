@@ -1,5 +1,7 @@
 package org.tarndb.txn.backup;
 
+import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.Catalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,17 +62,24 @@ public final class Backups {
     /**
      * Checks a new value of the {@code archive} property, and returns the value to store.
      *
-     * @throws TarnException OBJECT_NOT_IN_STATE for an in-memory database, or INVALID_PARAMETER_VALUE
+     * @param catalog the catalog that names the archive's object store
+     * @throws TarnException OBJECT_NOT_IN_STATE for an in-memory database, BACKUP_TARGET_NOT_EMPTY or
+     *     INVALID_PARAMETER_VALUE
      */
-    public String authorizeArchive(String address, ExternalAccess access) {
+    public String authorizeArchive(String address, Catalog catalog, ExternalAccess access, Cancellation cancellation) {
         if (archiver == null) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "an in-memory database has no journal to archive");
         }
-        BackupLocation location = new BackupLocation(address, null).authorize(access, env.files());
+        BackupLocation location = new BackupLocation(address, catalog.property(DatabaseProperty.ARCHIVE_OBJECT_STORE))
+                .authorize(access, env.files());
         try {
-            return location.authorize(archiver.access, env.files()).address();
+            location.authorize(archiver.access, env.files());
         } catch (TarnException e) {
             throw e.withDetail("Archiving runs with the properties of the connection that opened the database.");
+        }
+        try (BackupRepository repository = new BackupRepository(env, location, archiver.access, cancellation)) {
+            repository.requireAvailable(ownerId(), archiver.database);
+            return repository.address;
         }
     }
 
@@ -101,7 +110,7 @@ public final class Backups {
             throw new TarnException(ErrorCode.BACKUP_IN_PROGRESS, "another backup of this database is in progress");
         }
         try (BackupJob job = start(location, access, cancellation)) {
-            job.repository.claim(ownerId());
+            job.repository.claim(ownerId(), archiver == null ? null : archiver.database);
             job.repository.lock(nodeId);
             BackupInfo backup;
             try (Pin pin = sorts.stores().pin()) {

@@ -70,7 +70,7 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
 
     /** The open manifest store if it is remote. A local one is not kept open, because it could lock out publishers. */
     @GuardedBy("lock")
-    private @Nullable ExternalManifestStore remoteRows;
+    private @Nullable ExternalManifestStore remoteManifests;
 
     /** Creates a catalog that must be {@linkplain #initialize initialized}. */
     public TarnCatalog() {}
@@ -116,8 +116,8 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
         }
         boolean isRemote = ManifestStores.isRemote(manifestStore);
         try (ExternalManifestStore local = isRemote ? null : ManifestStores.open(manifestStore, env)) {
-            ExternalManifestStore rows = local != null ? local : remoteRows(env);
-            return load(prefix, ProtocolMetadataLog.with(rows, objects, env, TarnCatalog::warn));
+            ExternalManifestStore manifests = local != null ? local : remoteManifests(env);
+            return load(prefix, ProtocolMetadataLog.with(manifests, objects, env, TarnCatalog::warn));
         } catch (IOException e) {
             throw new TarnException(
                     ErrorCode.MANIFEST_STORE_FAILED, "could not open manifest store: " + e.getMessage(), e);
@@ -128,13 +128,13 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
         return new PublishedTableOperations(io().store(), log, prefix).current();
     }
 
-    private ExternalManifestStore remoteRows(Env env) throws IOException {
+    private ExternalManifestStore remoteManifests(Env env) throws IOException {
         lock.lock();
         try {
-            if (remoteRows == null) {
-                remoteRows = ManifestStores.open(manifestStore, env);
+            if (remoteManifests == null) {
+                remoteManifests = ManifestStores.open(manifestStore, env);
             }
-            return remoteRows;
+            return remoteManifests;
         } finally {
             lock.unlock();
         }
@@ -172,7 +172,9 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
 
     @Override
     protected TableOperations newTableOps(TableIdentifier table) {
-        return new Operations(prefix(table));
+        Operations operations = new Operations(prefix(table));
+        FilterCheck.watch(fullTableName(name, table), operations);
+        return operations;
     }
 
     /** Returns the directories that contain manifests, at any depth below a namespace. This lists all their files. */
@@ -262,13 +264,13 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
         ExternalManifestStore opened;
         lock.lock();
         try {
-            opened = remoteRows;
-            remoteRows = null;
+            opened = remoteManifests;
+            remoteManifests = null;
         } finally {
             lock.unlock();
         }
         try (FileIO files = io;
-                ExternalManifestStore rows = opened) {
+                ExternalManifestStore manifests = opened) {
             super.close();
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.iceberg;
 
+import org.apache.iceberg.types.Type;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -38,11 +39,25 @@ public final class PartitionValues {
         boolean isTimestamp = type == FileType.TIMESTAMP || type == FileType.INSTANT;
         return switch (transform) {
             case "identity" -> value -> type != FileType.TIME || (Long) value < DAY_MICROS;
-            case "hour" ->
-                value -> fitsInt(Math.floorDiv((Long) value, HOUR_MICROS)) && isExact((Long) value, HOUR_MICROS);
+            case "hour" -> value -> hasHour((Long) value) && isExact((Long) value, HOUR_MICROS);
             case "day", "month", "year" -> value -> !isTimestamp || isExact((Long) value, DAY_MICROS);
             default -> transform.startsWith("truncate") ? truncatable(field, column) : value -> true;
         };
+    }
+
+    /** Returns whether a field's transform wraps around for a value, given as Iceberg's object for the source type. */
+    @SuppressWarnings("unchecked") // the transform is bound to the type of its values
+    public static boolean wrapsAround(PartitionField field, Type sourceType, Object value) {
+        String transform = field.transform().toString();
+        if (transform.startsWith("truncate") && (value instanceof Integer || value instanceof Long)) {
+            Object truncated = ((Transform<Object, Object>) field.transform()).bind(sourceType).apply(value);
+            return ((Number) truncated).longValue() > ((Number) value).longValue();
+        }
+        return transform.equals("hour") && !hasHour((Long) value);
+    }
+
+    private static boolean hasHour(long micros) {
+        return fitsInt(Math.floorDiv(micros, HOUR_MICROS));
     }
 
     private static boolean isExact(long micros, long periodMicros) {
@@ -56,7 +71,7 @@ public final class PartitionValues {
         Function<Object, Object> truncate =
                 value -> Objects.requireNonNull(bound.apply(IcebergFiles.toIcebergValue(column, value)));
         return switch (column.fileType()) {
-            case INTEGER, BIGINT -> value -> ((Number) truncate.apply(value)).longValue() <= (Long) value;
+            case INTEGER, BIGINT -> value -> !wrapsAround(field, IcebergSchemas.type(column), Objects.requireNonNull(IcebergFiles.toIcebergValue(column, value)));
             case DECIMAL ->
                 value -> ((BigDecimal) truncate.apply(value)).precision()
                         <= column.sqlType().precision();

@@ -5,6 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.apache.iceberg.io.CloseableIterable;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.FileScanTask;
+import java.util.stream.StreamSupport;
+import java.io.IOException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
@@ -57,6 +64,44 @@ class TarnCatalogTest {
             assertThrows(
                     UnsupportedOperationException.class,
                     () -> table.updateProperties().set("a", "b").commit());
+        }
+    }
+
+    private static long countRows(Table table, Expression filter) throws IOException {
+        try (CloseableIterable<FileScanTask> tasks = table.newScan().filter(filter).planFiles()) {
+            return StreamSupport.stream(tasks.spliterator(), false)
+                    .mapToLong(task -> task.file().recordCount())
+                    .sum();
+        }
+    }
+
+    @Test
+    void rejectsRangeFiltersThatWouldSkipMatchingPartitions() throws Exception {
+        try (SqlClient sql = new SqlClient();
+                TarnCatalog catalog = new TarnCatalog()) {
+            sql.run(
+                    "CREATE TABLE t (id INT PRIMARY KEY, ts TIMESTAMP, other TIMESTAMP)",
+                    "INSERT INTO t VALUES (1, '2026-01-01', '2026-01-01')",
+                    "PUBLISH TABLE t TO '" + directory.resolve("t")
+                            + "' WITH (partition_by = 'hour(ts), truncate(10, id)')");
+            catalog.initialize("lake", Map.of("warehouse", directory.toString()));
+            Table table = catalog.loadTable(TableIdentifier.of("t"));
+            for (Expression filter : List.of(
+                    Expressions.lessThan("ts", Long.MAX_VALUE),
+                    Expressions.not(Expressions.lessThanOrEqual("ts", Long.MIN_VALUE)),
+                    Expressions.or(Expressions.isNull("ts"), Expressions.greaterThan("id", Integer.MIN_VALUE)))) {
+                assertEquals(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        assertThrows(TarnException.class, () -> countRows(table, filter)).code());
+            }
+            for (Expression filter : List.of(
+                    Expressions.notEqual("ts", Long.MAX_VALUE),
+                    Expressions.lessThan("other", Long.MAX_VALUE),
+                    Expressions.greaterThan("ts", 0L),
+                    Expressions.greaterThan("id", Long.MIN_VALUE),
+                    Expressions.lessThan("id", Integer.MAX_VALUE))) {
+                assertEquals(1, countRows(table, filter));
+            }
         }
     }
 
