@@ -29,7 +29,7 @@ final class DiskMonitor {
     private long flushTick;
     private long applyTick;
     private long probeTick;
-    private long promotionTick;
+    private long roleTick;
     private long checkpointTick;
     private long readTick;
 
@@ -54,7 +54,7 @@ final class DiskMonitor {
         return damaged;
     }
 
-    void tick(boolean leader, boolean promoting) {
+    void tick(boolean leader, boolean updatingRole) {
         Replica replica = context.replica();
         ticks++;
         if (flushedIndex != log.getFlushIndex() || flushedIndex >= log.getNextIndex() - 1) {
@@ -74,7 +74,7 @@ final class DiskMonitor {
         }
         TarnException readError = replica.damage();
         TarnException checkpointError = replica.checkpointError();
-        promotionTick = promoting ? promotionTick : ticks;
+        roleTick = updatingRole ? roleTick : ticks;
         readTick = readError != null ? readTick : ticks;
         checkpointTick = checkpointError != null ? checkpointTick : ticks;
 
@@ -93,8 +93,8 @@ final class DiskMonitor {
             problem = "a write to the disk has not completed";
         } else if (checkpointError != null && isStalled(checkpointTick)) {
             problem = checkpointError.primaryMessage();
-        } else if (isStalled(promotionTick)) {
-            problem = "the promotion to leader has not completed";
+        } else if (isStalled(roleTick)) {
+            problem = "a change of role has not completed";
         } else {
             problem = isStalled(applyTick) ? "applying log entry " + (appliedIndex + 1) + " has not completed" : "";
         }

@@ -76,7 +76,7 @@ final class RaftNode implements AutoCloseable {
     private long previousCheckpointIndex;
 
     private long purgedIndex;
-    private CompletableFuture<Void> promotion = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> roleUpdate = CompletableFuture.completedFuture(null);
 
     private long observedIndex;
     private int stalledTicks;
@@ -109,14 +109,16 @@ final class RaftNode implements AutoCloseable {
     void tick(LogPosition checkpointed) {
         peers.poll(others());
         service.endTransfers(peers);
-        replica.setLeader(describeLeader());
         truncate(checkpointed);
-        disk.tick(division.getInfo().isLeader(), !promotion.isDone());
-        if (!disk.problem().isEmpty() && successor().isPresent()) {
+        disk.tick(division.getInfo().isLeader(), !roleUpdate.isDone());
+        boolean yielding = !disk.problem().isEmpty() && successor().isPresent();
+        if (roleUpdate.isDone()) {
+            roleUpdate.join(); // Throws the error of a failed update.
+            // The update needs the commit latch, whose holder may be waiting for a hung disk.
+            roleUpdate = CompletableFuture.runAsync(() -> updateRole(yielding), context.executor());
+        }
+        if (yielding) {
             resign();
-        } else if (promotion.isDone()) {
-            promotion.join(); // Throws the error of a failed promotion.
-            promoteIfDue();
         }
     }
 
@@ -133,17 +135,18 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    private void promoteIfDue() {
+    private void updateRole(boolean yielding) {
         ReplicaStateMachine.Victory victory = machine.victory();
         DivisionInfo info = division.getInfo();
         if (victory != null
+                && !yielding
                 && replica.leaderTerm() < 0
                 && System.nanoTime() - victory.nanos() >= LEASE_NANOS
                 && info.isLeader()
                 && info.getCurrentTerm() == victory.term()) {
-            // A promotion reads tables, so it can hang.
-            promotion = CompletableFuture.runAsync(() -> replica.promote(victory.term()), context.executor());
+            replica.promote(victory.term());
         }
+        replica.setLeader(describeLeader());
     }
 
     private @Nullable String describeLeader() {

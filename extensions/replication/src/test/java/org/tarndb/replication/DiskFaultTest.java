@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.condition.DisabledOnOs;
 import java.util.Objects;
 import java.nio.file.StandardCopyOption;
 import java.io.RandomAccessFile;
@@ -378,24 +376,31 @@ class DiskFaultTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
     void leaderThatHangsDuringPromotionIsReplaced() throws Exception {
         cluster.startAll("abc", OPTIONS);
-        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT generate_series(1, 1000) AS v");
         String hung = cluster.followers().get(0);
-        cluster.awaitLocal(hung, "csn = " + cluster.local(cluster.leader(), "csn"));
-        cluster.run(hung, "CHECKPOINT");
-        // A promotion reads the highest row ID, and opening a pipe blocks until it has a writer.
-        Path run = file(hung, RUN);
-        Files.delete(run);
-        assertEquals(0, new ProcessBuilder("mkfifo", run.toString()).start().waitFor());
+        CompletableFuture<Void> reached = new CompletableFuture<>();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        TestDisk.ON_QUEUED.put(directory.resolve(hung), () -> {
+            reached.complete(null);
+            resumed.join();
+        });
         try {
-            cluster.write("SELECT tarn_cluster_transfer('" + hung + "')");
-            cluster.awaitLocal(hung, "coalesce(error, '') LIKE '%promotion%'");
-            assertNotEquals(hung, cluster.write("CREATE TABLE IF NOT EXISTS u (v int)"));
+            // A promotion queues the record that drops the temporary table.
+            String leader = cluster.write("CREATE TEMPORARY TABLE IF NOT EXISTS scratch (v int)");
+            cluster.await(() -> {
+                cluster.tryRun(leader, "SELECT tarn_cluster_transfer('" + hung + "')");
+                return reached.isDone();
+            });
+            String other = NODES.stream().filter(node -> !node.equals(hung)).findAny().orElseThrow();
+            String leaders = "SELECT count(*) FROM information_schema.tarn_cluster WHERE role = 'LEADER' AND node <> '";
+            cluster.await(() -> cluster.run(other, leaders + hung + "'").equals("1"));
         } finally {
-            new RandomAccessFile(run.toFile(), "rw").close();
+            resumed.complete(null);
+            TestDisk.ON_QUEUED.remove(directory.resolve(hung));
         }
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
+        assertRows(1);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.tarndb.replication;
 
+import java.util.function.BiConsumer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -16,6 +17,9 @@ import org.tarndb.txn.replica.ReplicatedLog;
 public final class TestDisk implements ReplicatedLog.Provider {
     /** The hooks by database directory. */
     static final Map<Path, Runnable> BEFORE_WRITE = new ConcurrentHashMap<>();
+
+    /** The hooks that run under a leader's commit latch when it queues a record, by database directory. */
+    static final Map<Path, Runnable> ON_QUEUED = new ConcurrentHashMap<>();
 
     /** A disk whose writes block until it is closed. */
     record Hang(Path database, CompletableFuture<Void> reached, CompletableFuture<Boolean> succeeds)
@@ -45,17 +49,27 @@ public final class TestDisk implements ReplicatedLog.Provider {
     @Override
     public ReplicatedLog create(Path database, ClusterOptions options) {
         new RatisProvider(); // Silences gRPC.
-        FileSystem files = (FileSystem) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {FileSystem.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("open") && arguments[1] == FileSystem.OpenMode.READ_WRITE) {
-                        BEFORE_WRITE.getOrDefault(database, () -> {}).run();
-                    }
+        FileSystem files = intercept(FileSystem.class, FileSystem.local(), (method, arguments) -> {
+            if (method.equals("open") && arguments[1] == FileSystem.OpenMode.READ_WRITE) {
+                BEFORE_WRITE.getOrDefault(database, () -> {}).run();
+            }
+        });
+        return intercept(ReplicatedLog.class, new RatisLog(new NodeConfig(files, database, options)), (method, arguments) -> {
+            if (method.equals("onQueued")) {
+                ON_QUEUED.getOrDefault(database, () -> {}).run();
+            }
+        });
+    }
+
+    private static <T> T intercept(Class<T> type, T target, BiConsumer<String, Object[]> beforeCall) {
+        return type.cast(Proxy.newProxyInstance(
+                TestDisk.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    beforeCall.accept(method.getName(), arguments);
                     try {
-                        return method.invoke(FileSystem.local(), arguments);
+                        return method.invoke(target, arguments);
                     } catch (InvocationTargetException e) {
                         throw e.getTargetException();
                     }
-                });
-        return new RatisLog(new NodeConfig(files, database, options));
+                }));
     }
 }
