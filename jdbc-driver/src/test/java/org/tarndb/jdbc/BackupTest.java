@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.Stream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -183,7 +183,11 @@ class BackupTest {
         }
         try (Stream<Path> files = Files.walk(temporary.resolve("db"))) {
             for (Path file : files.toList()) {
-                Files.copy(file, temporary.resolve("copy").resolve(temporary.resolve("db").relativize(file)));
+                Files.copy(
+                        file,
+                        temporary
+                                .resolve("copy")
+                                .resolve(temporary.resolve("db").relativize(file)));
             }
         }
         try (Connection copy = connect("copy")) {

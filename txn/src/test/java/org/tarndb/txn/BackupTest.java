@@ -443,7 +443,8 @@ class BackupTest {
             assertEquals(List.of("backup 2"), source.check());
             assertEquals(source.csn(), source.restore(new RecoveryTarget(1L, null, null)));
             source.backUp(new RetentionPolicy(2, null));
-            assertEquals(List.of(3L, 4L), source.list().stream().map(BackupInfo::id).toList());
+            assertEquals(
+                    List.of(3L, 4L), source.list().stream().map(BackupInfo::id).toList());
         }
     }
 

@@ -1,14 +1,15 @@
 package org.tarndb.replication;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.txn.replica.Replica;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.replica.Replica;
 
 /**
  * The detector of a disk that hangs or keeps failing. It counts ticks instead of time, so a pause of the whole process
- * is not a stall. Only {@link #problem} is thread-safe.
+ * is not a stall. Only {@link #tick} is confined to one thread.
  */
 final class DiskMonitor {
     private static final int STALL_TIMEOUTS = 5;
@@ -34,7 +35,7 @@ final class DiskMonitor {
     private long readTick;
 
     private volatile String problem = "";
-    private boolean damaged;
+    private volatile boolean damaged;
 
     DiskMonitor(NodeContext context, RaftLog log, Watermark watermark) {
         this.context = context;
@@ -42,6 +43,11 @@ final class DiskMonitor {
         this.watermark = watermark;
         this.ticksPerTimeout =
                 Math.max(1, context.config().options.electionTimeout().toMillis() / RatisLog.TICK_MILLIS);
+        this.damaged = isCorruption(context.replica().damage());
+    }
+
+    private static boolean isCorruption(@Nullable TarnException error) {
+        return error != null && error.code() == ErrorCode.FILE_CORRUPTED;
     }
 
     /** Returns why this node should not lead, or empty text. */
@@ -86,7 +92,7 @@ final class DiskMonitor {
             checkpointRetry = CompletableFuture.runAsync(replica::checkpoint, context.executor());
         }
 
-        damaged = readError != null && (readError.code() == ErrorCode.FILE_CORRUPTED || isStalled(readTick));
+        damaged = isCorruption(readError) || isStalled(readTick);
         if (readError != null && damaged) {
             problem = readError.primaryMessage();
         } else if (isStalled(flushTick) || isStalled(probeTick)) {

@@ -1,6 +1,5 @@
 package org.tarndb.replication;
 
-import org.tarndb.storage.error.ErrorCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -34,6 +33,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
@@ -348,9 +348,8 @@ final class RaftNode implements AutoCloseable {
 
     private long fetchReadIndex() {
         try {
-            TarnException damage = replica.damage();
-            if (damage != null) {
-                throw new IOException(damage);
+            if (disk.isDamaged()) {
+                throw new IOException(problem());
             }
             Member leader = leader();
             if (leader == null) {

@@ -84,7 +84,9 @@ final class RatisLog implements ReplicatedLog {
                     LogDirectory.Membership stored = LogDirectory.ifIntact(directory::readMembership)
                             .orElse(new LogDirectory.Membership(config.self, config.peers));
                     boolean lost = directory.path().endsWith(config.options.lostCluster());
-                    return stored.self().equals(config.self) && !lost ? stored.members().size() : 1;
+                    return stored.self().equals(config.self) && !lost
+                            ? stored.members().size()
+                            : 1;
                 })
                 .min()
                 .orElse(0);

@@ -7,17 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
-import java.util.Objects;
-import java.nio.file.StandardCopyOption;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -276,8 +276,7 @@ class DiskFaultTest {
     @Test
     void nodeRepairsTruncatedZeroedAndMissingFiles() throws Exception {
         startWithRows();
-        List<String> patterns =
-                List.of("watermark", RUN, ".*\\.manifest", "tarn.identity", "membership", RUN);
+        List<String> patterns = List.of("watermark", RUN, ".*\\.manifest", "tarn.identity", "membership", RUN);
         for (int i = 0; i < patterns.size(); i++) {
             String node = cluster.followers().get(0);
             cluster.stop(node);
@@ -392,7 +391,8 @@ class DiskFaultTest {
                 cluster.tryRun(leader, "SELECT tarn_cluster_transfer('" + hung + "')");
                 return reached.isDone();
             });
-            String other = NODES.stream().filter(node -> !node.equals(hung)).findAny().orElseThrow();
+            String other =
+                    NODES.stream().filter(node -> !node.equals(hung)).findAny().orElseThrow();
             String leaders = "SELECT count(*) FROM information_schema.tarn_cluster WHERE role = 'LEADER' AND node <> '";
             cluster.await(() -> cluster.run(other, leaders + hung + "'").equals("1"));
         } finally {

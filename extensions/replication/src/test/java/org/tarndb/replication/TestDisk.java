@@ -1,12 +1,12 @@
 package org.tarndb.replication;
 
-import java.util.function.BiConsumer;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -54,11 +54,12 @@ public final class TestDisk implements ReplicatedLog.Provider {
                 BEFORE_WRITE.getOrDefault(database, () -> {}).run();
             }
         });
-        return intercept(ReplicatedLog.class, new RatisLog(new NodeConfig(files, database, options)), (method, arguments) -> {
-            if (method.equals("onQueued")) {
-                ON_QUEUED.getOrDefault(database, () -> {}).run();
-            }
-        });
+        return intercept(
+                ReplicatedLog.class, new RatisLog(new NodeConfig(files, database, options)), (method, arguments) -> {
+                    if (method.equals("onQueued")) {
+                        ON_QUEUED.getOrDefault(database, () -> {}).run();
+                    }
+                });
     }
 
     private static <T> T intercept(Class<T> type, T target, BiConsumer<String, Object[]> beforeCall) {

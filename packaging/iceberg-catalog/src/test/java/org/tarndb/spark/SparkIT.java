@@ -217,8 +217,10 @@ class SparkIT {
         assertEquals(List.of("1"), spark.query(count + "< TIMESTAMP '1960-01-01'"));
         assertEquals(List.of("97"), spark.query(count + "= timestamp_micros(9223372036854775807)"));
         assertEquals(List.of("2"), spark.query(count + "<> timestamp_micros(9223372036854775807)"));
-        for (String range : List.of("< timestamp_micros(9223372036854775807)", "> timestamp_micros(-9223372036854775808)")) {
-            String message = assertThrows(SQLException.class, () -> spark.query(count + range)).toString();
+        for (String range :
+                List.of("< timestamp_micros(9223372036854775807)", "> timestamp_micros(-9223372036854775808)")) {
+            String message = assertThrows(SQLException.class, () -> spark.query(count + range))
+                    .toString();
             assertTrue(message.contains("partition transform hour"), message);
         }
     }

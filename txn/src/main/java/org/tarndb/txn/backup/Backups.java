@@ -1,7 +1,5 @@
 package org.tarndb.txn.backup;
 
-import org.tarndb.storage.catalog.DatabaseProperty;
-import org.tarndb.storage.catalog.Catalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +8,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.TimeSlice;

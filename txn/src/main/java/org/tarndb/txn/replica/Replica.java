@@ -1,6 +1,5 @@
 package org.tarndb.txn.replica;
 
-import org.tarndb.storage.format.FileErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.run.Run;

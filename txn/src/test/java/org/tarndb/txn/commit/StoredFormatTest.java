@@ -88,7 +88,8 @@ class StoredFormatTest {
         Set<String> wrong = new HashSet<>();
         for (Class<?> type : storedTypes()) {
             for (RecordComponent component : components(type)) {
-                if (isNullable(component) != component.getAnnotation(Stored.class).nullable()) {
+                if (isNullable(component)
+                        != component.getAnnotation(Stored.class).nullable()) {
                     wrong.add(type.getSimpleName() + "." + component.getName());
                 }
             }
@@ -173,7 +174,8 @@ class StoredFormatTest {
         } else if (raw.isAnnotationPresent(StoredAs.class)) {
             return randomInstance(raw.getAnnotation(StoredAs.class).value(), random);
         } else if (raw.isSealed()) {
-            return randomValue(raw.getPermittedSubclasses()[random.nextInt(raw.getPermittedSubclasses().length)], random);
+            return randomValue(
+                    raw.getPermittedSubclasses()[random.nextInt(raw.getPermittedSubclasses().length)], random);
         }
         return randomInstance(raw, random);
     }

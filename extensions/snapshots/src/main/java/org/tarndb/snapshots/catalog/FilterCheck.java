@@ -87,8 +87,9 @@ final class FilterCheck {
                 if (wrapsAround(field, column.type(), bound)) {
                     throw new TarnException(
                                     ErrorCode.FEATURE_NOT_SUPPORTED,
-                                    "range filter on column \"" + column.name() + "\" has a bound that partition transform "
-                                            + field.transform() + " cannot represent")
+                                    "range filter on column \"" + column.name()
+                                            + "\" has a bound that partition transform " + field.transform()
+                                            + " cannot represent")
                             .withDetail("Iceberg would skip partitions that contain matching rows.")
                             .withHint("Use a less extreme bound, or compare with = or <>.");
                 }

@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.iceberg;
 
-import org.apache.iceberg.types.Type;
 import java.math.BigDecimal;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.iceberg.PartitionField;
 import org.apache.iceberg.transforms.Transform;
+import org.apache.iceberg.types.Type;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileType;
@@ -50,7 +50,9 @@ public final class PartitionValues {
     public static boolean wrapsAround(PartitionField field, Type sourceType, Object value) {
         String transform = field.transform().toString();
         if (transform.startsWith("truncate") && (value instanceof Integer || value instanceof Long)) {
-            Object truncated = ((Transform<Object, Object>) field.transform()).bind(sourceType).apply(value);
+            Object truncated = ((Transform<Object, Object>) field.transform())
+                    .bind(sourceType)
+                    .apply(value);
             return ((Number) truncated).longValue() > ((Number) value).longValue();
         }
         return transform.equals("hour") && !hasHour((Long) value);
@@ -71,7 +73,11 @@ public final class PartitionValues {
         Function<Object, Object> truncate =
                 value -> Objects.requireNonNull(bound.apply(IcebergFiles.toIcebergValue(column, value)));
         return switch (column.fileType()) {
-            case INTEGER, BIGINT -> value -> !wrapsAround(field, IcebergSchemas.type(column), Objects.requireNonNull(IcebergFiles.toIcebergValue(column, value)));
+            case INTEGER, BIGINT ->
+                value -> !wrapsAround(
+                        field,
+                        IcebergSchemas.type(column),
+                        Objects.requireNonNull(IcebergFiles.toIcebergValue(column, value)));
             case DECIMAL ->
                 value -> ((BigDecimal) truncate.apply(value)).precision()
                         <= column.sqlType().precision();

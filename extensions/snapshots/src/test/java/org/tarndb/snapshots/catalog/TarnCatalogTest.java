@@ -5,15 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.apache.iceberg.io.CloseableIterable;
-import org.apache.iceberg.expressions.Expressions;
-import org.apache.iceberg.expressions.Expression;
-import org.apache.iceberg.FileScanTask;
-import java.util.stream.StreamSupport;
-import java.io.IOException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.nio.file.Files;
@@ -22,14 +16,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.StreamSupport;
+import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.catalog.Namespace;
 import org.apache.iceberg.catalog.TableIdentifier;
+import org.apache.iceberg.expressions.Expression;
+import org.apache.iceberg.expressions.Expressions;
+import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
 import org.apache.iceberg.io.SeekableInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 class TarnCatalogTest {
@@ -68,7 +68,8 @@ class TarnCatalogTest {
     }
 
     private static long countRows(Table table, Expression filter) throws IOException {
-        try (CloseableIterable<FileScanTask> tasks = table.newScan().filter(filter).planFiles()) {
+        try (CloseableIterable<FileScanTask> tasks =
+                table.newScan().filter(filter).planFiles()) {
             return StreamSupport.stream(tasks.spliterator(), false)
                     .mapToLong(task -> task.file().recordCount())
                     .sum();
@@ -92,7 +93,8 @@ class TarnCatalogTest {
                     Expressions.or(Expressions.isNull("ts"), Expressions.greaterThan("id", Integer.MIN_VALUE)))) {
                 assertEquals(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
-                        assertThrows(TarnException.class, () -> countRows(table, filter)).code());
+                        assertThrows(TarnException.class, () -> countRows(table, filter))
+                                .code());
             }
             for (Expression filter : List.of(
                     Expressions.notEqual("ts", Long.MAX_VALUE),

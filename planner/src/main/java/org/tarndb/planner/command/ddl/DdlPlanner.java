@@ -82,7 +82,11 @@ public final class DdlPlanner {
                 value = ddl.session()
                         .database()
                         .backups()
-                        .authorizeArchive(value, ddl.schema().latestCatalog(), ddl.session().context().externalAccess(), ddl.session().cancellation());
+                        .authorizeArchive(
+                                value,
+                                ddl.schema().latestCatalog(),
+                                ddl.session().context().externalAccess(),
+                                ddl.session().cancellation());
             } else if (value != null && property == DatabaseProperty.ARCHIVE_OBJECT_STORE) {
                 ddl.session().database().externalAccess().objectStore(value); // Rejects an undefined name.
             }
