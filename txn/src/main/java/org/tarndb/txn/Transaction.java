@@ -295,7 +295,7 @@ public final class Transaction {
             requireActive(); // The body may have caught the fatal error of a nested statement.
             scope.rows().finish();
             if (hasDdlSince(before)) {
-                state.protectDdl();
+                state.protectDdl(before);
             }
             return result;
         } catch (TarnException e) {
@@ -351,13 +351,14 @@ public final class Transaction {
         LongAdder outcome = context.aborts;
         try {
             Changes changes = state.changes();
+            long affectedBytes = context.affectedBytes(changes);
             PendingCommit commit = prepareAndFlush();
             boolean own = false;
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
                 pin.close();
-                context.afterCommit(changes);
+                context.afterCommit(changes, affectedBytes);
             }
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());

@@ -33,6 +33,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
@@ -75,6 +76,7 @@ final class RaftNode implements AutoCloseable {
     private long previousCheckpointIndex;
 
     private long purgedIndex;
+    private CompletableFuture<Void> roleUpdate = CompletableFuture.completedFuture(null);
 
     private long observedIndex;
     private int stalledTicks;
@@ -105,19 +107,23 @@ final class RaftNode implements AutoCloseable {
 
     /** Does the periodic work. Called by one thread. */
     void tick(LogPosition checkpointed) {
-        promoteIfDue();
         peers.poll(others());
         service.endTransfers(peers);
-        replica.setLeader(describeLeader());
         truncate(checkpointed);
-        disk.tick(division.getInfo().isLeader());
-        if (!disk.problem().isEmpty() && successor().isPresent()) {
+        disk.tick(division.getInfo().isLeader(), !roleUpdate.isDone());
+        boolean yielding = !disk.problem().isEmpty() && successor().isPresent();
+        if (roleUpdate.isDone()) {
+            roleUpdate.join(); // Throws the error of a failed update.
+            // The update needs the commit latch, whose holder may be waiting for a hung disk.
+            roleUpdate = CompletableFuture.runAsync(() -> updateRole(yielding), context.executor());
+        }
+        if (yielding) {
             resign();
         }
     }
 
     /** Ends any leadership without writing to the disk. A failed attempt is not reported. */
-    void resign() {
+    private void resign() {
         try {
             handOver(context.closing());
         } catch (IOException handOverFailed) {
@@ -129,16 +135,18 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    private void promoteIfDue() {
+    private void updateRole(boolean yielding) {
         ReplicaStateMachine.Victory victory = machine.victory();
         DivisionInfo info = division.getInfo();
         if (victory != null
+                && !yielding
                 && replica.leaderTerm() < 0
                 && System.nanoTime() - victory.nanos() >= LEASE_NANOS
                 && info.isLeader()
                 && info.getCurrentTerm() == victory.term()) {
             replica.promote(victory.term());
         }
+        replica.setLeader(describeLeader());
     }
 
     private @Nullable String describeLeader() {
@@ -184,7 +192,8 @@ final class RaftNode implements AutoCloseable {
 
     private String problem() {
         TarnException damage = replica.damage();
-        return damage != null ? damage.primaryMessage() : disk.problem();
+        // Corruption is reported without waiting for a tick, so that no peer chooses this node as its source.
+        return damage != null && damage.code() == ErrorCode.FILE_CORRUPTED ? damage.primaryMessage() : disk.problem();
     }
 
     /**
@@ -202,6 +211,16 @@ final class RaftNode implements AutoCloseable {
             stalledTicks = 0;
         }
         return machine.isBehind() || ++stalledTicks > MAX_STALLED_TICKS;
+    }
+
+    /** Returns whether this node has a damaged run, and another node leads and reports no error. */
+    boolean isRepairable() {
+        return disk.isDamaged()
+                && others().stream()
+                        .filter(member -> member.equals(leader()))
+                        .map(peers::status)
+                        .anyMatch(node -> node.role() == NodeStatus.Role.LEADER
+                                && node.error().isEmpty());
     }
 
     boolean isTransferringTo(Member node) {
@@ -329,6 +348,9 @@ final class RaftNode implements AutoCloseable {
 
     private long fetchReadIndex() {
         try {
+            if (disk.isDamaged()) {
+                throw new IOException(problem());
+            }
             Member leader = leader();
             if (leader == null) {
                 throw new IOException("no leader is known");
@@ -461,6 +483,9 @@ final class RaftNode implements AutoCloseable {
         closeServer();
         watermark.close();
         service.close();
+        if (replica.damage() != null && !others().isEmpty()) {
+            directory.setDamageMarker(true);
+        }
     }
 
     /**
