@@ -238,7 +238,6 @@ final class StatementExecutor {
         context.enter(caller, mode == Mode.READ_ONLY, nesting);
         if (caller == null) {
             context.setCopyStreams(copyInput, copyOutput, binaryCopy);
-            outermost = context;
         }
         transaction.beforeStatement(context);
         SessionSettings.Snapshot settingsBefore = settings.snapshot();
@@ -247,6 +246,7 @@ final class StatementExecutor {
         Result result = null;
         try {
             running = context;
+            outermost = caller == null ? context : outermost;
             Result completed =
                     export(run(prepared, context, mode), prepared.planned().plan(), context);
             if (caller == null && autoCommitSuspended) {
